@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.controller;
 
+import io.quorate.server.config.Setting;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.FeatureLevel;
@@ -94,18 +95,18 @@ public final class ControllerNode {
         this.secure = openSecureLinks();
         this.audit = new AuditLog(directory.internal(DataDirectory.AUDIT), options.audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.host());
-        this.health = new ControllerHealth(vertx, secure.controllers(), options.requestTimeoutMillis());
+        this.health = new ControllerHealth(vertx, secure.controllers(), options.settings().millis(Setting.REQUEST_TIMEOUT));
         ControllerSettings settings = new ControllerSettings(
                 options.id(),
-                options.partitions(),
-                options.replicas(),
-                options.writeQuorum(),
+                options.settings().givenNumber(Setting.PARTITIONS),
+                options.settings().givenNumber(Setting.REPLICAS),
+                options.settings().givenNumber(Setting.WRITE_QUORUM),
                 options.expectedWorkers(),
-                options.heartbeatIntervalMillis(),
-                options.heartbeatTimeoutMillis(),
-                options.checkIntervalMillis(),
+                options.settings().millis(Setting.HEARTBEAT_INTERVAL),
+                options.settings().millis(Setting.HEARTBEAT_TIMEOUT),
+                options.settings().millis(Setting.CHECK_INTERVAL),
                 MAX_CONCURRENT_MOVES,
-                options.leaderRegion());
+                options.settings().text(Setting.LEADER_REGION));
         this.loop = new ControllerLoop(
                 vertx,
                 context,
@@ -190,7 +191,7 @@ public final class ControllerNode {
     private Future<Integer> startHttp(Function<ControllerMetrics, String> metrics, RequestMeter meter) {
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
-                .withRequestTimeoutMillis(options.requestTimeoutMillis())
+                .withRequestTimeoutMillis(options.settings().millis(Setting.REQUEST_TIMEOUT))
                 .withConnectionHook(secure::offerHttp)
                 .withAccess(authenticator, secure);
         LocalControllerService opened =
@@ -257,7 +258,7 @@ public final class ControllerNode {
                     GROUP_NAME,
                     directory.internal(DataDirectory.METADATA),
                     options.host(),
-                    options.joins());
+                    options.settings().isYes(Setting.JOIN));
             RatisMetadataLog log = RatisMetadataLog.open(
                     settings,
                     secure.group(),
@@ -294,7 +295,7 @@ public final class ControllerNode {
                     "Controller {} is waiting to be added. Run 'quorate controller add {}'.",
                     options.id(),
                     httpAddress);
-        } else if (!options.joins() && !members.equals(named)) {
+        } else if (!options.settings().isYes(Setting.JOIN) && !members.equals(named)) {
             LOG.warn(
                     "The controller group is now {}, which overrides CONTROLLERS. Set ADDRESS and"
                             + " JOIN=yes instead.",
