@@ -79,7 +79,7 @@ final class AccessHandler {
     void whoAmI(Exchange exchange) {
         AccessRules rules = service.access();
         Optional<String> name = Optional.of(exchange.caller().user()).filter(user -> !user.isEmpty());
-        Optional<User> user = name.map(rules.users()::get);
+        Optional<User> user = name.map(key -> rules.users().get(key));
         List<Grant> grants = name.isEmpty()
                 ? AccessRules.ALL_GRANTS
                 : user.map(rules::grants).orElse(List.of());

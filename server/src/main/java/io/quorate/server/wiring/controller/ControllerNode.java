@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.controller;
 
-import io.quorate.server.config.Setting;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.FeatureLevel;
@@ -13,6 +12,7 @@ import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.access.Authenticator;
+import io.quorate.server.config.Setting;
 import io.quorate.server.http.controller.ControllerHttp;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.RequestMeter;
@@ -95,7 +95,8 @@ public final class ControllerNode {
         this.secure = openSecureLinks();
         this.audit = new AuditLog(directory.internal(DataDirectory.AUDIT), options.audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.host());
-        this.health = new ControllerHealth(vertx, secure.controllers(), options.settings().millis(Setting.REQUEST_TIMEOUT));
+        this.health = new ControllerHealth(
+                vertx, secure.controllers(), options.settings().millis(Setting.REQUEST_TIMEOUT));
         ControllerSettings settings = new ControllerSettings(
                 options.id(),
                 options.settings().givenNumber(Setting.PARTITIONS),
