@@ -97,7 +97,7 @@ class SecureUpIT {
         assertThat(pasted(quorate + " get greeting")).startsWith("hello");
         assertThat(lines("quorate-data/log.txt"))
                 .as("only before there is an administrator")
-                .filteredOn(line -> line.contains("TLS is not required any more"))
+                .filteredOn(line -> line.contains("TLS is no longer required"))
                 .hasSize(1);
     }
 }

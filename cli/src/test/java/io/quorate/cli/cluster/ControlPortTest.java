@@ -51,7 +51,7 @@ class ControlPortTest {
 
             assertThatThrownBy(() -> ControlPort.call(file, "down", "", TIMEOUT_MILLIS))
                     .isInstanceOf(CommandFailedException.class)
-                    .hasMessageContaining("does not answer");
+                    .hasMessageContaining("is not responding");
         }
     }
 

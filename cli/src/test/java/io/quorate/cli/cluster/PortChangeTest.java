@@ -38,6 +38,6 @@ class PortChangeTest {
 
         assertThatThrownBy(() -> RunningCluster.prepare(directory, request(36_500), true, nobody))
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("'quorate down' before the cluster moves");
+                .hasMessageContaining("'quorate down' before changing ports");
     }
 }

@@ -43,7 +43,7 @@ class RunningClusterTest {
 
             ClusterControl control = new ClusterControl(directory);
             assertThat(control.stop("w3")).isEqualTo("w3 is stopped");
-            assertThat(control.stop("w3")).isEqualTo("w3 does not run");
+            assertThat(control.stop("w3")).isEqualTo("w3 is not running");
             assertThat(control.start("w3")).isEqualTo("w3 is started");
             assertThat(said).containsExactly("w3 was stopped", "w3 was started");
             assertThatThrownBy(() -> control.kill("w1"))
