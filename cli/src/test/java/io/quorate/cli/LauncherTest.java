@@ -67,7 +67,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({"get, '', verbs.aot", "worker, '', quorate.aot", "get, -Xmn48m, ''", "worker, -Xms64m, ''"})
-    void eachCommandUsesItsAotCache(String verb, String options, String cache)
+    void eachCommandUsesItsAotCache(String name, String options, String cache)
             throws IOException, InterruptedException {
         install(Echo.class);
         executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
@@ -75,7 +75,7 @@ class LauncherTest {
         Files.createFile(directory.resolve("lib/verbs.aot"));
         Files.createFile(directory.resolve("lib/quorate.aot"));
 
-        String command = run(verb, Map.of("JAVA_HOME", directory.toString(), "QUORATE_JAVA_OPTS", options));
+        String command = run(name, Map.of("JAVA_HOME", directory.toString(), "QUORATE_JAVA_OPTS", options));
 
         assertThat(Stream.of(command.split("\\s+"))
                         .filter(word -> word.startsWith("-XX:AOTCache="))

@@ -92,8 +92,8 @@ final class ControlPort implements AutoCloseable {
     private Response respond(Request request) {
         try {
             return new Response(true, handler.handle(request.action(), request.id()));
-        } catch (CommandFailedException refused) {
-            return new Response(false, String.valueOf(refused.getMessage()));
+        } catch (CommandFailedException rejected) {
+            return new Response(false, String.valueOf(rejected.getMessage()));
         }
     }
 

@@ -85,9 +85,9 @@ public final class EmbeddedWorker implements Node {
             return;
         }
         switch (end) {
-            case WorkerFailure.Rejected refused -> {
+            case WorkerFailure.Rejected rejected -> {
                 running.abort();
-                reportExit(refused.message());
+                reportExit(rejected.message());
             }
             case WorkerFailure.Fatal broken -> {
                 running.abort();

@@ -44,7 +44,7 @@ class ControlPortTest {
     @Test
     void aCallerWithoutTheTokenIsIgnored() throws Exception {
         ControlPort.Handler never = (action, id) -> {
-            throw new AssertionError("nobody proved anything");
+            throw new AssertionError("an unauthenticated request was executed");
         };
         try (ControlPort port = ControlPort.open(never)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), "guessed", true, SELF);

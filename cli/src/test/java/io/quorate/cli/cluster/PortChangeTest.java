@@ -28,7 +28,7 @@ class PortChangeTest {
         directory.save(request(36_000).create().asCreated());
         directory.node("w1").create();
         directory.node("w1").record(NodeProcess.of(ProcessHandle.current(), List.of("worker")));
-        RunningCluster.Events nobody = new RunningCluster.Events() {
+        RunningCluster.Events ignored = new RunningCluster.Events() {
             @Override
             public void nodeExited(String id, String line) {}
 
@@ -36,7 +36,7 @@ class PortChangeTest {
             public void changed(String line) {}
         };
 
-        assertThatThrownBy(() -> RunningCluster.prepare(directory, request(36_500), true, nobody))
+        assertThatThrownBy(() -> RunningCluster.prepare(directory, request(36_500), true, ignored))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("'quorate down' before changing ports");
     }

@@ -28,7 +28,7 @@ class RunningClusterTest {
     @TempDir
     Path root;
 
-    private final CopyOnWriteArrayList<String> said = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<String> changes = new CopyOnWriteArrayList<>();
 
     @Test
     void aClusterRetainsItsDataAcrossNodeAndClusterRestarts() throws Exception {
@@ -44,8 +44,8 @@ class RunningClusterTest {
             ClusterControl control = new ClusterControl(directory);
             assertThat(control.stop("w3")).isEqualTo("w3 is stopped");
             assertThat(control.stop("w3")).isEqualTo("w3 is not running");
-            assertThat(control.start("w3")).isEqualTo("w3 is started");
-            assertThat(said).containsExactly("w3 was stopped", "w3 was started");
+            assertThat(control.start("w3")).isEqualTo("w3 is running");
+            assertThat(changes).containsExactly("w3 was stopped", "w3 was started");
             assertThatThrownBy(() -> control.kill("w1"))
                     .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("--processes");
@@ -81,12 +81,12 @@ class RunningClusterTest {
         RunningCluster.Events events = new RunningCluster.Events() {
             @Override
             public void nodeExited(String id, String line) {
-                said.add(id + ": " + line);
+                changes.add(id + ": " + line);
             }
 
             @Override
             public void changed(String line) {
-                said.add(line);
+                changes.add(line);
             }
         };
         RunningCluster cluster = RunningCluster.prepare(directory, request, false, events);

@@ -47,8 +47,8 @@ public final class TestHost implements Callable<Integer> {
             try {
                 execute(vertx, List.of(line.split("\t")));
                 System.out.println("done");
-            } catch (InvalidSettingsException | StartupException refused) {
-                System.out.println("refused " + refused.getMessage());
+            } catch (InvalidSettingsException | StartupException rejected) {
+                System.out.println("refused " + rejected.getMessage());
             }
             System.out.flush();
         }
