@@ -2,16 +2,11 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.MemoryBudget;
-import io.quorate.server.config.PropertiesFile;
-import io.quorate.server.config.Role;
-import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -48,96 +43,5 @@ public record WorkerOptions(
     public WorkerOptions {
         controllers = List.copyOf(controllers);
         allowedHosts = Set.copyOf(allowedHosts);
-    }
-
-    public boolean strictMultikey() {
-        return settings.isYes(Setting.STRICT_MULTIKEY);
-    }
-
-    public boolean allowFlush() {
-        return settings.isYes(Setting.ALLOW_FLUSH);
-    }
-
-    public String zone() {
-        return settings.text(Setting.ZONE);
-    }
-
-    public Optional<Integer> writeQuorum() {
-        return settings.givenNumber(Setting.WRITE_QUORUM);
-    }
-
-    public long requestTimeoutMillis() {
-        return settings.millis(Setting.REQUEST_TIMEOUT);
-    }
-
-    public long heartbeatIntervalMillis() {
-        return settings.millis(Setting.HEARTBEAT_INTERVAL);
-    }
-
-    public long logMaxBytes() {
-        return settings.bytes(Setting.LOG_MAX_BYTES);
-    }
-
-    public long diskReserveBytes() {
-        return settings.bytes(Setting.DISK_RESERVE);
-    }
-
-    public int maxValueBytes() {
-        return settings.number(Setting.MAX_VALUE_BYTES);
-    }
-
-    public long accessLifetimeMillis() {
-        return settings.millis(Setting.ACCESS_LIFETIME);
-    }
-
-    public long spoolBytes() {
-        return settings.bytes(Setting.BACKUP_SPOOL);
-    }
-
-    WorkerOptions(
-            Optional<String> id,
-            Path dataDir,
-            List<String> controllers,
-            String host,
-            int httpPort,
-            int peerPort,
-            OptionalInt redisPort,
-            boolean strictMultikey,
-            boolean allowFlush,
-            Optional<String> advertisedHttp,
-            Optional<String> advertisedPeer,
-            String zone,
-            Optional<Integer> writeQuorum,
-            StorageKind storage,
-            long requestTimeoutMillis,
-            long heartbeatIntervalMillis,
-            MemoryBudget memory,
-            long logMaxBytes,
-            long diskReserveBytes,
-            int maxValueBytes,
-            Set<String> allowedHosts,
-            Optional<NodeTls> encryption,
-            AuditLog.Scope audit,
-            long accessLifetimeMillis,
-            BackupSecrets backupSecrets,
-            long spoolBytes)
-            throws InvalidSettingsException {
-        this(
-                Settings.of(Role.WORKER, Map.of(), Map.of(), PropertiesFile.NONE),
-                id,
-                dataDir,
-                controllers,
-                host,
-                httpPort,
-                peerPort,
-                redisPort,
-                advertisedHttp,
-                advertisedPeer,
-                storage,
-                memory,
-                allowedHosts,
-                encryption,
-                audit,
-                backupSecrets);
     }
 }
