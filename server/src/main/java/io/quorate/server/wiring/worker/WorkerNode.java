@@ -213,7 +213,7 @@ public final class WorkerNode {
         monitor.start(this::mapChanged);
         sender.start();
         redisAddress = ports.redis().map(port -> host + ":" + port);
-        LOG.info("Worker {} is listening at {} (Redis: {})", id(), httpAddress, redisAddress.orElse("disabled"));
+        LOG.info("Worker {} is listening on {} (Redis: {})", id(), httpAddress, redisAddress.orElse("disabled"));
     }
 
     private PeerIdentity peerIdentity() {
