@@ -128,7 +128,7 @@ class AuthenticatorTest {
         assertThat(pauses).hasSize(3);
 
         signIn("ann", "wrong");
-        assertThat(pauses).as("somebody else's right password does not help").hasSize(4);
+        assertThat(pauses).as("another user's correct password does not help").hasSize(4);
 
         signIn("ann", "right");
         signIn("ann", "wrong");

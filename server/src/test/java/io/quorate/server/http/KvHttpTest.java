@@ -85,7 +85,7 @@ class KvHttpTest {
         assertThat(missing.header("Content-Type")).contains("application/problem+json");
         assertThat(missing.text())
                 .isEqualTo("{\"type\":\"urn:quorate:problem:key-not-found\",\"title\":\"Key not found\",\"status\":404,"
-                        + "\"detail\":\"There is no key none.\",\"outcome\":\"not_applied\",\"retryable\":false}");
+                        + "\"detail\":\"Key 'none' does not exist.\",\"outcome\":\"not_applied\",\"retryable\":false}");
     }
 
     @Test

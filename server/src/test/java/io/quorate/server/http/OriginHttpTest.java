@@ -52,7 +52,7 @@ class OriginHttpTest {
         for (String path : new String[] {"/health", "/kv/k", "/nothing"}) {
             ReceivedResponse refused = send(port, "GET", path, "Host: " + host);
             assertThat(refused.status()).isEqualTo(400);
-            assertThat(refused.json().path("detail").stringValue()).contains("not a name of this server");
+            assertThat(refused.json().path("detail").stringValue()).contains("is not an allowed host");
         }
     }
 

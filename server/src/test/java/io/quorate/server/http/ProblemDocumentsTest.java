@@ -83,7 +83,7 @@ class ProblemDocumentsTest {
         return Arrays.stream(Problem.values())
                 .filter(problem -> type.equals(Problems.TYPE_PREFIX + problem.type()))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("there is no problem " + type));
+                .orElseThrow(() -> new AssertionError("unknown problem " + type));
     }
 
     private static List<String> names(Function<Problem, String> name) {

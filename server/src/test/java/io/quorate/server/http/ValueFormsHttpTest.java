@@ -104,7 +104,7 @@ class ValueFormsHttpTest {
     @Test
     void aDocumentWithoutAnEnvelopeIsRejectedWithAHint() throws IOException {
         assertThat(putJson(port, "/kv/k", "{\"a\":1}").json().path("detail").stringValue())
-                .contains("to store a document itself add ?raw=true");
+                .contains("To store the document itself, add ?raw=true");
         assertThat(putJson(port, "/kv/k?raw=true", "{\"a\":1}").status()).isEqualTo(201);
         assertThat(stored()).isEqualTo(Value.raw(Bytes.utf8("{\"a\":1}"), "application/json"));
         ReceivedResponse read = send(port, "GET", "/kv/k");

@@ -20,7 +20,7 @@ final class Waiting {
         try {
             while (!condition.holds()) {
                 if (System.nanoTime() - end > 0) {
-                    throw new AssertionError("it did not come to hold");
+                    throw new AssertionError("the condition was not met in time");
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }

@@ -217,7 +217,7 @@ class WatchHttpTest {
             answer(0, List.of(new KeyChange.Put(Bytes.utf8("k"), record, 0, 1)), index);
         }
         assertThat(taken)
-                .as("MB that the connection, the kernel and the watch keep")
+                .as("MB buffered by the connection, the kernel and the watch")
                 .isBetween(1, 15);
         assertThat(HttpFixture.send(port, "GET", "/health").status()).isEqualTo(200);
         slow.body().close();

@@ -230,7 +230,7 @@ class WireTest {
     void aPortInUseIsReportedWithARemedy() {
         int port = port();
         assertThatThrownBy(() -> fixture.worker(new FakeWorkerService("w2"), HttpSettings.of("127.0.0.1", port)))
-                .hasMessageContaining("127.0.0.1:" + port + ": the port is taken")
+                .hasMessageContaining("127.0.0.1:" + port + ": the port is already in use")
                 .hasMessageContaining("choose another");
         assertThatThrownBy(() -> fixture.worker(new FakeWorkerService("w2"), HttpSettings.of("192.0.2.1", 0)))
                 .hasMessageContaining("Cannot listen on 192.0.2.1:0");

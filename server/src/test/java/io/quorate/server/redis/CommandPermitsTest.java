@@ -37,7 +37,7 @@ class CommandPermitsTest {
         assertThat(called).isEmpty();
 
         permits.adjust(-1);
-        assertThat(called).as("not amid another's step").isEmpty();
+        assertThat(called).as("not during another command's step").isEmpty();
         runTurns();
         assertThat(called).containsExactly("c");
 

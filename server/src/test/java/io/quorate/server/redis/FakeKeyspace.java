@@ -162,7 +162,7 @@ final class FakeKeyspace implements WorkerService {
                         retime.lifetime().expiresMillis(now, before));
             case Command.Clear clear ->
                 records.keySet().removeIf(key -> partitioning.of(key) == partitioning.of(clear.key()));
-            case Command.OpenSession _, Command.Replicate _ -> throw new AssertionError("not of Redis");
+            case Command.OpenSession _, Command.Replicate _ -> throw new AssertionError("not used by the Redis server");
         }
         return new ItemResult(before.isPresent(), result);
     }
@@ -218,17 +218,17 @@ final class FakeKeyspace implements WorkerService {
 
     @Override
     public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
-        throw new AssertionError("not of Redis");
+        throw new AssertionError("not used by the Redis server");
     }
 
     @Override
     public void keys(KeyQuery query, Consumer<KeyPage> callback) {
-        throw new AssertionError("not of Redis");
+        throw new AssertionError("not used by the Redis server");
     }
 
     @Override
     public void pull(Consumer<PullReport> callback) {
-        throw new AssertionError("not of Redis");
+        throw new AssertionError("not used by the Redis server");
     }
 
     @Override

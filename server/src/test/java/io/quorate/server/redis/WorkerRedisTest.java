@@ -198,7 +198,7 @@ class WorkerRedisTest {
             String told = second.getInputStream().read() == '-' ? receiveAll(second) : "";
             assertThat(told).isEqualTo("TRYAGAIN this worker receives more at once than it admits\r\n");
         } catch (java.net.SocketTimeoutException e) {
-            throw new AssertionError("neither connection was ended", e);
+            throw new AssertionError("neither connection was closed", e);
         }
     }
 

@@ -70,8 +70,8 @@ class JsonDocumentsTest {
                 "`{\n\"a\": b}` | at line 2, character 6",
                 "{\"a\": 1 | Unexpected end-of-input",
                 "/* a */ {} | comment",
-                "{\"a\":1,\"a\":2} | the member 'a' is there twice",
-                "{} {} | there is more behind its end",
+                "{\"a\":1,\"a\":2} | duplicate member 'a'",
+                "{} {} | unexpected content after the document",
                 "`` | there is nothing"
             })
     void errorsGiveLocationAndReasonWithoutParserDetails(String text, String why) {

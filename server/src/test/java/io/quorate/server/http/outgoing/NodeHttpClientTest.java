@@ -19,7 +19,7 @@ class NodeHttpClientTest {
                 .isEqualTo("timeout");
         assertThat(NodeHttpClient.reason(
                         new ConnectException("finishConnect(..) failed with error(-111): Connection refused")))
-                .isEqualTo("nothing listens there");
+                .isEqualTo("connection refused");
         assertThat(NodeHttpClient.reason(
                         new IOException("recvAddress(..) failed with error(-104): Connection reset by peer")))
                 .isEqualTo("the connection was lost");

@@ -47,7 +47,7 @@ class CommandDecoderTest {
             found.addAll(all(decoder));
             decoder.add(Arrays.copyOfRange(bytes, cut, bytes.length));
             found.addAll(all(decoder));
-            assertThat(found).as("cut at %d", cut).isEqualTo(expected);
+            assertThat(found).as("split at %d", cut).isEqualTo(expected);
             assertThat(decoder.hasPartialCommand()).isFalse();
         }
     }
