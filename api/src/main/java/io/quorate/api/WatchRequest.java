@@ -21,10 +21,11 @@ public record WatchRequest(
     public static final int MAX_WAIT_MILLIS = 60_000;
 
     public WatchRequest {
-        boolean beginsRight = items >= 0
+        boolean validPosition = items >= 0
                 && (items == 0 || after.filter(entry -> entry.index() > 0).isPresent());
-        boolean isBounded = maxBytes >= 1 && maxBytes <= MAX_BYTES && waitMillis >= 0 && waitMillis <= MAX_WAIT_MILLIS;
-        if (!beginsRight || !isBounded || prefix.length() > Limits.MAX_KEY_BYTES) {
+        boolean withinLimits =
+                maxBytes >= 1 && maxBytes <= MAX_BYTES && waitMillis >= 0 && waitMillis <= MAX_WAIT_MILLIS;
+        if (!validPosition || !withinLimits || prefix.length() > Limits.MAX_KEY_BYTES) {
             throw new IllegalArgumentException("invalid watch request: position %s+%d, %d bytes, %d ms"
                     .formatted(after, items, maxBytes, waitMillis));
         }

@@ -139,9 +139,9 @@ public final class Authenticator implements AccessService {
                     + " a controller is reachable.");
         }
         isDenyingAll = !known;
-        Denial refusal = known ? caller.denial() : Denial.NO_RULES;
-        audit("refused", caller, what, refusal.problem().type());
-        return refusal;
+        Denial rejection = known ? caller.denial() : Denial.NO_RULES;
+        audit("refused", caller, what, rejection.problem().type());
+        return rejection;
     }
 
     @Override
@@ -197,8 +197,8 @@ public final class Authenticator implements AccessService {
                 source,
                 result -> callback.accept(
                         switch (result) {
-                            case RIGHT -> new AuthResult.Authenticated(new Caller(credentials.user(), hash, source));
-                            case WRONG -> new AuthResult.InvalidCredentials();
+                            case VALID -> new AuthResult.Authenticated(new Caller(credentials.user(), hash, source));
+                            case INVALID -> new AuthResult.InvalidCredentials();
                             case BUSY -> new AuthResult.Busy();
                         }));
     }

@@ -27,8 +27,8 @@ public final class PasswordVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordVerifier.class);
 
     enum Result {
-        RIGHT,
-        WRONG,
+        VALID,
+        INVALID,
         BUSY
     }
 
@@ -119,7 +119,7 @@ public final class PasswordVerifier {
         } else if (!source.pendingUsers.contains(credentials.user())
                 && waitMillis(address, check) <= 0
                 && verified.containsKey(digest(credentials, hash))) {
-            callback.accept(Result.RIGHT);
+            callback.accept(Result.VALID);
         } else {
             sources.put(address, source);
             source.pendingUsers.add(credentials.user());
@@ -164,18 +164,18 @@ public final class PasswordVerifier {
         }
         Thread.ofVirtual().name("password").start(() -> {
             PERMITS.acquireUninterruptibly();
-            boolean isRight;
+            boolean isValid;
             try {
-                isRight = Secrets.matches(check.credentials().secret(), check.hash());
+                isValid = Secrets.matches(check.credentials().secret(), check.hash());
             } finally {
                 PERMITS.release();
             }
-            loop.execute(() -> complete(address, source, check, isRight));
+            loop.execute(() -> complete(address, source, check, isValid));
         });
     }
 
-    private void complete(String address, Source source, Check check, boolean isRight) {
-        if (isRight) {
+    private void complete(String address, Source source, Check check, boolean isValid) {
+        if (isValid) {
             cache(check);
             backoffs.remove(backoffKey(address, check));
         } else {
@@ -189,7 +189,7 @@ public final class PasswordVerifier {
             sources.remove(address);
         }
         startNext(address, source);
-        check.callback().accept(isRight ? Result.RIGHT : Result.WRONG);
+        check.callback().accept(isValid ? Result.VALID : Result.INVALID);
     }
 
     private void cache(Check check) {

@@ -102,11 +102,11 @@ final class CommandDispatcher {
     }
 
     private CommandException notAllowed(String command) {
-        Denial refusal = client.settings().access().deny(client.caller(), command);
-        return switch (refusal.problem()) {
+        Denial rejection = client.settings().access().deny(client.caller(), command);
+        return switch (rejection.problem()) {
             case UNAUTHENTICATED -> new CommandException("NOAUTH Authentication required.");
             case FORBIDDEN -> Errors.notAllowed(command);
-            default -> new CommandException(Errors.of(refusal).text());
+            default -> new CommandException(Errors.of(rejection).text());
         };
     }
 

@@ -62,9 +62,9 @@ final class BodyReader {
         aborted = true;
     }
 
-    private void reject(ProblemException refusal) {
+    private void reject(ProblemException rejection) {
         abort();
-        exchange.reject(refusal);
+        exchange.reject(rejection);
     }
 
     private void release() {

@@ -260,22 +260,22 @@ public final class Exchange {
         }
     }
 
-    public void reject(ProblemException refusal) {
-        reject(refusal, Problems.NOT_APPLIED, json -> {});
+    public void reject(ProblemException rejection) {
+        reject(rejection, Problems.NOT_APPLIED, json -> {});
     }
 
-    public void reject(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
-        if (!reportStatus(refusal.status())) {
+    public void reject(ProblemException rejection, String outcome, Consumer<JsonGenerator> more) {
+        if (!reportStatus(rejection.status())) {
             return;
         }
-        if (refusal.status() == Problem.OVERLOADED.httpStatus()) {
+        if (rejection.status() == Problem.OVERLOADED.httpStatus()) {
             response.putHeader(RETRY_AFTER, ONE_SECOND);
         }
-        if (refusal.status() == Problem.UNAUTHENTICATED.httpStatus()) {
+        if (rejection.status() == Problem.UNAUTHENTICATED.httpStatus()) {
             // A Basic challenge would make the browser show its own login dialog over the web page.
             response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? WEB_PAGE_CHALLENGE : CHALLENGE);
         }
-        end(refusal.status(), Problems.MEDIA_TYPE, Problems.body(refusal, outcome, more));
+        end(rejection.status(), Problems.MEDIA_TYPE, Problems.body(rejection, outcome, more));
     }
 
     public void end(int status, CharSequence contentType, Bytes body) {

@@ -186,7 +186,7 @@ public final class HttpListener {
     private static void malformed(HttpServerRequest request) {
         addDate(request.response());
         DecoderResult result = request.decoderResult();
-        ProblemException refusal = switch (result.cause()) {
+        ProblemException rejection = switch (result.cause()) {
             case TooLongHttpLineException tooLong ->
                 ProblemException.of(Problem.KEY_TOO_LARGE, "The request line is too long for any valid key.");
             case TooLongHttpHeaderException tooLong ->
@@ -196,9 +196,9 @@ public final class HttpListener {
                         "The request headers exceed the limit of " + HttpSettings.Limit.MAX_HEADER_BYTES + " bytes.");
             case null, default -> ProblemException.badRequest("Malformed HTTP/1.1 request.");
         };
-        byte[] body = Problems.body(refusal, Problems.NOT_APPLIED, json -> {}).toArray();
+        byte[] body = Problems.body(rejection, Problems.NOT_APPLIED, json -> {}).toArray();
         HttpServerResponse response = request.response()
-                .setStatusCode(refusal.status())
+                .setStatusCode(rejection.status())
                 .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problems.MEDIA_TYPE)
                 .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));

@@ -34,8 +34,8 @@ public final class ProblemException extends RuntimeException {
         return of(Problem.NOT_READY, "This worker has not received the partition map yet.");
     }
 
-    public static ProblemException of(Denial refusal) {
-        return of(refusal.problem(), refusal.detail());
+    public static ProblemException of(Denial rejection) {
+        return of(rejection.problem(), rejection.detail());
     }
 
     /** For a failed authentication. */

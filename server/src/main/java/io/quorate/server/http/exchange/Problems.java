@@ -21,9 +21,9 @@ public final class Problems {
 
     private Problems() {}
 
-    static Bytes body(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
+    static Bytes body(ProblemException rejection, String outcome, Consumer<JsonGenerator> more) {
         return ResponseJson.object(json -> {
-            write(json, refusal, outcome);
+            write(json, rejection, outcome);
             more.accept(json);
         });
     }
@@ -32,21 +32,21 @@ public final class Problems {
      * Returns a complete HTTP/1.1 response that closes the connection, for rejecting a client before any request is
      * read.
      */
-    public static Bytes rawResponse(ProblemException refusal) {
-        Bytes body = body(refusal, NOT_APPLIED, json -> {});
-        return Bytes.utf8("HTTP/1.1 " + refusal.status() + " " + title(refusal.problem()) + "\r\nDate: "
+    public static Bytes rawResponse(ProblemException rejection) {
+        Bytes body = body(rejection, NOT_APPLIED, json -> {});
+        return Bytes.utf8("HTTP/1.1 " + rejection.status() + " " + title(rejection.problem()) + "\r\nDate: "
                 + HttpDate.at(System.currentTimeMillis()) + "\r\nContent-Type: "
                 + MEDIA_TYPE + "\r\nContent-Length: " + body.length() + "\r\nConnection: close\r\n\r\n"
                 + body.asUtf8().orElseThrow());
     }
 
     /** Writes the members common to all problems. */
-    public static void write(JsonGenerator json, ProblemException refusal, String outcome) {
-        Problem problem = refusal.problem();
+    public static void write(JsonGenerator json, ProblemException rejection, String outcome) {
+        Problem problem = rejection.problem();
         json.writeStringProperty("type", TYPE_PREFIX + problem.type());
         json.writeStringProperty("title", title(problem));
-        json.writeNumberProperty("status", refusal.status());
-        json.writeStringProperty("detail", refusal.detail());
+        json.writeNumberProperty("status", rejection.status());
+        json.writeStringProperty("detail", rejection.detail());
         json.writeStringProperty("outcome", outcome);
         json.writeBooleanProperty("retryable", problem.retryable());
     }

@@ -128,10 +128,10 @@ final class BatchResponse {
     }
 
     private static Consumer<JsonGenerator> problem(
-            Bytes key, ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
+            Bytes key, ProblemException rejection, String outcome, Consumer<JsonGenerator> more) {
         return json -> {
             ResponseJson.bytes(json, "key", key);
-            Problems.write(json, refusal, outcome);
+            Problems.write(json, rejection, outcome);
             more.accept(json);
         };
     }

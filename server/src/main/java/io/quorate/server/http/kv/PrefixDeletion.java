@@ -99,7 +99,7 @@ final class PrefixDeletion {
             json.writeNumberProperty("deleted", deleted);
             json.writeNumberProperty("unknown", unknown);
             resumeAt.ifPresent(cursor -> json.writeStringProperty("cursor", Cursors.ofNext(cursor)));
-            failure.ifPresent(refusal -> json.writeStringProperty("detail", refusal.detail()));
+            failure.ifPresent(rejection -> json.writeStringProperty("detail", rejection.detail()));
         });
     }
 }

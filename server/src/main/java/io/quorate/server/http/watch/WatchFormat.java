@@ -82,8 +82,8 @@ enum WatchFormat {
     }
 
     /** Encodes the error that terminates the watch. */
-    Bytes problem(ProblemException refusal) {
-        return encode("problem", Optional.empty(), json -> Problems.write(json, refusal, Problems.NOT_APPLIED));
+    Bytes problem(ProblemException rejection) {
+        return encode("problem", Optional.empty(), json -> Problems.write(json, rejection, Problems.NOT_APPLIED));
     }
 
     private Bytes encode(String type, Optional<String> position, Consumer<JsonGenerator> members) {

@@ -65,8 +65,8 @@ public final class Errors {
         return failure(problem.redisError() + " " + detail);
     }
 
-    public static Reply.Failure of(Denial refusal) {
-        return of(refusal.problem(), refusal.detail());
+    public static Reply.Failure of(Denial rejection) {
+        return of(rejection.problem(), rejection.detail());
     }
 
     /** A timed-out read has no side effects, so it is reported as retryable instead of unknown. */
