@@ -72,7 +72,7 @@ class JsonDocumentsTest {
                 "/* a */ {} | comment",
                 "{\"a\":1,\"a\":2} | duplicate member 'a'",
                 "{} {} | unexpected content after the document",
-                "`` | there is nothing"
+                "`` | the input is empty"
             })
     void errorsGiveLocationAndReasonWithoutParserDetails(String text, String why) {
         assertThatExceptionOfType(MalformedJsonException.class)

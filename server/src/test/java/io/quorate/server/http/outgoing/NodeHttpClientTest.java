@@ -22,8 +22,8 @@ class NodeHttpClientTest {
                 .isEqualTo("connection refused");
         assertThat(NodeHttpClient.reason(
                         new IOException("recvAddress(..) failed with error(-104): Connection reset by peer")))
-                .isEqualTo("the connection was lost");
+                .isEqualTo("connection lost");
         assertThat(NodeHttpClient.reason(new HttpClosedException("Connection was closed")))
-                .isEqualTo("the connection was lost");
+                .isEqualTo("connection lost");
     }
 }
