@@ -125,7 +125,7 @@ final class Narrator {
                         "Read",
                         hasLease(worker)
                                 ? "requests a renewal of its lease."
-                                : "requests a lease from the followers, to confirm that it is still the" + " leader.");
+                                : "requests a lease to confirm that it is still the leader.");
             case Message.ReplicationReplies all
             when all.replies().getFirst() instanceof Replication.LeaseGranted ->
                 say(worker, "Lease", "grants a lease: it will not help to elect another leader for 0.6 s.");
