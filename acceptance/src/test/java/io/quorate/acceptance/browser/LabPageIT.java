@@ -251,7 +251,7 @@ class LabPageIT {
         Quorate.Ended refused = Quorate.run(
                 Map.of(), List.of("lab", "--port=" + URI.create(lab.address).getPort()));
 
-        assertThat(refused.output()).contains("cannot listen", "--port");
+        assertThat(refused.output()).contains("Cannot listen", "--port");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(page.request().get(lab.address + "io/quorate/cli/commit.txt").status())
                 .isEqualTo(404);

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** A running {@code quorate lab} process. */
 final class RunningLab implements AutoCloseable {
-    private static final Pattern OPEN = Pattern.compile("open at (\\S+)\n");
+    private static final Pattern OPEN = Pattern.compile("running at (\\S+)\n");
 
     final String address;
     private final Process process;

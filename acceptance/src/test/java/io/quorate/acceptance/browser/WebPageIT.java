@@ -246,7 +246,7 @@ class WebPageIT {
             page.getByText("Sign in").click();
             assertThat(page.getByLabel("Username")).isFocused();
             signIn(page, "root", "wrong");
-            assertThat(page.getByRole(AriaRole.ALERT)).containsText("is not right");
+            assertThat(page.getByRole(AriaRole.ALERT)).containsText("Invalid user name, password or token");
             assertThat(page.getByLabel("Password")).isFocused();
             signIn(page, "root", SecuredCluster.PASSWORD);
             PageBrowser.write(page, "signed-in", "x");
