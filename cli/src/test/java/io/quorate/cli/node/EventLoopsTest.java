@@ -22,7 +22,7 @@ class EventLoopsTest {
         logger.detachAppender(lines);
 
         assertThat(lines.list).singleElement().satisfies(line -> {
-            assertThat(line.getFormattedMessage()).contains("5840 ms", "too busy");
+            assertThat(line.getFormattedMessage()).contains("5840 ms", "overloaded");
             assertThat(line.getThrowableProxy()).isNull();
         });
     }

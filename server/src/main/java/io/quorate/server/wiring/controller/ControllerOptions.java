@@ -2,7 +2,6 @@ package io.quorate.server.wiring.controller;
 
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
@@ -35,42 +34,6 @@ public record ControllerOptions(
     public ControllerOptions {
         group = List.copyOf(group);
         allowedHosts = Set.copyOf(allowedHosts);
-    }
-
-    public boolean joins() {
-        return settings.isYes(Setting.JOIN);
-    }
-
-    public Optional<Integer> partitions() {
-        return settings.givenNumber(Setting.PARTITIONS);
-    }
-
-    public Optional<Integer> replicas() {
-        return settings.givenNumber(Setting.REPLICAS);
-    }
-
-    public Optional<Integer> writeQuorum() {
-        return settings.givenNumber(Setting.WRITE_QUORUM);
-    }
-
-    public long heartbeatIntervalMillis() {
-        return settings.millis(Setting.HEARTBEAT_INTERVAL);
-    }
-
-    public long heartbeatTimeoutMillis() {
-        return settings.millis(Setting.HEARTBEAT_TIMEOUT);
-    }
-
-    public long checkIntervalMillis() {
-        return settings.millis(Setting.CHECK_INTERVAL);
-    }
-
-    public long requestTimeoutMillis() {
-        return settings.millis(Setting.REQUEST_TIMEOUT);
-    }
-
-    public String leaderRegion() {
-        return settings.text(Setting.LEADER_REGION);
     }
 
     /** A member of the controller group, with its advertised addresses. */
