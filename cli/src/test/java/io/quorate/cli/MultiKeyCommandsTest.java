@@ -293,10 +293,10 @@ class MultiKeyCommandsTest {
                 "\"key\":\"KEY\",\"value\":1| has a key of 4097 bytes",
                 "\"key\":\"a\",\"value\":1,\"contentType\":\"KEY\"| has a contentType",
                 "\"key\":\"a\",\"valueBase64\":\"/w==\",\"contentType\":\"a/b\\nc: d\"| has a contentType",
-                "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"W/\\\"5-3\\\"\"| has an ifNoneMatch",
-                "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"7-41,\"| has an ifNoneMatch",
-                "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"\"| has an ifNoneMatch",
-                "\"key\":\"a\",\"value\":1,\"ifMatch\":\"*, 7-41\"| has an ifMatch"
+                "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"W/\\\"5-3\\\"\"| has an invalid ifNoneMatch",
+                "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"7-41,\"| has an invalid ifNoneMatch",
+                "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"\"| has an invalid ifNoneMatch",
+                "\"key\":\"a\",\"value\":1,\"ifMatch\":\"*, 7-41\"| has an invalid ifMatch"
             })
     void nothingIsSentWhenALaterBatchIsInvalid(String members, String expected) throws IOException {
         String wrong = "{\"op\":\"put\"," + members.replace("KEY", "k".repeat(4_097)) + "}";
@@ -330,7 +330,7 @@ class MultiKeyCommandsTest {
         worker.stop(0);
         assertThat(run("scan")).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(errors.toString().strip())
-                .contains(". Nothing was changed. Start that worker, name another one, or leave --worker out")
+                .contains(". Nothing was changed. Start that worker, specify another one, or omit --worker")
                 .doesNotContain("--controller");
     }
 

@@ -131,7 +131,7 @@ class TransferCommandsTest {
         Files.writeString(file, "{}");
         assertThat(run("import", "--folder", folder.toString(), "--dry-run", "-o", "json"))
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(errors.toString()).contains("file f: ").contains("named above");
+        assertThat(errors.toString()).contains("file f: ").contains("listed above");
         assertThat(printed.toString().strip())
                 .isEqualTo(
                         "{\"written\":0,\"expired\":0,\"existing\":0,\"malformed\":1,\"refused\":0,\"unknown\":0,\"writtenOrExisting\":0}");

@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,100 +17,89 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the controllers who has a key, and the workers for it. */
+/** Sends JSON requests to the first reachable controller. Thread-safe. */
 public final class ClusterClient implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final Duration SLOW_BATCH = Duration.ofSeconds(1);
 
     private final Http http;
     private final Set<String> controllers;
-    private final Duration limit;
+    private final Duration timeout;
 
     /** The workers that batches go to; asked for again after one has failed, or was slow. */
     private volatile List<String> batchWorkers = List.of();
 
     /**
      * @param controllers their HTTP addresses
-     * @param limit how long one request may take
+     * @param timeout the timeout of one request
      */
-    public ClusterClient(List<String> controllers, Duration limit, ConnectionSecurity trust) {
-        this.http = new Http(trust);
+    public ClusterClient(List<String> controllers, Duration timeout, ConnectionSecurity security) {
+        this.http = new Http(security);
         this.controllers = new CopyOnWriteArraySet<>(controllers);
-        this.limit = limit;
+        this.timeout = timeout;
     }
 
-    /** Asks these controllers as well, when those before do not answer. */
+    /** Adds controllers to try if the earlier ones are unreachable. */
     public void fallBackOn(List<String> addresses) {
         controllers.addAll(addresses);
     }
 
-    /** Percent-encodes what is not a letter, a digit or one of {@code -_.}. */
+    /** Percent-encodes everything except letters, digits and {@code -_.}. */
     public static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A");
     }
 
-    /** What a controller answers to a GET. */
+    /** Sends a GET, and returns the response body. */
     public JsonNode controller(String target) throws RequestFailedException {
-        return ofController("GET", target, Optional.empty()).json();
+        return toController("GET", target, Optional.empty()).json();
     }
 
-    /** Posts JSON to a controller. */
     public JsonNode post(String target, Map<String, ?> body) throws RequestFailedException {
         return change("POST", target, body);
     }
 
-    /** Sends JSON to a controller. */
+    /** Sends a JSON body, and returns the response body. */
     public JsonNode change(String method, String target, Map<String, ?> body) throws RequestFailedException {
-        return ofController(method, target, Optional.of(MAPPER.writeValueAsString(body)))
+        return toController(method, target, Optional.of(MAPPER.writeValueAsString(body)))
                 .json();
     }
 
-    /** Has a controller remove something. */
     public JsonNode delete(String target) throws RequestFailedException {
-        return ofController("DELETE", target, Optional.empty()).json();
+        return toController("DELETE", target, Optional.empty()).json();
     }
 
-    private Http.Reply.Response ofController(String method, String target, Optional<String> json)
+    private Http.Reply.Response toController(String method, String target, Optional<String> json)
+            throws RequestFailedException {
+        return send(
+                "controller",
+                controllers,
+                new Http.Request(method, target, json),
+                ": start one, or specify another with --controller or CONTROLLER. If a majority of the controllers is permanently lost, see 'quorate controller recover --help'.");
+    }
+
+    /** Only a GET moves on to the next node after a lost response, because any other request may have been applied. */
+    private Http.Reply.Response send(String role, Collection<String> nodes, Http.Request request, String advice)
             throws RequestFailedException {
         List<String> failures = new ArrayList<>();
-        for (String controller : controllers) {
-            Http.Reply reply = http.send(controller, new Http.Request(method, target, json), limit);
-            switch (reply) {
-                case Http.Reply.Response answered -> {
-                    return successful(answered);
+        for (String node : nodes) {
+            switch (http.send(node, request, timeout)) {
+                case Http.Reply.Response response
+                when response.isSuccess() -> {
+                    return response;
                 }
-                case Http.Reply.NotSent(String detail) -> failures.add(controller + ": " + detail);
-                case Http.Reply.Lost(String detail) -> {
-                    if (!method.equals("GET")) {
-                        throw lost(controller, detail);
-                    }
-                    failures.add(controller + ": " + detail);
-                }
+                case Http.Reply.Response response -> throw RequestFailedException.fromResponse(response);
+                case Http.Reply.NotSent(String detail) -> failures.add(node + ": " + detail);
+                case Http.Reply.Lost(String detail)
+                when request.method().equals("GET") -> failures.add(node + ": " + detail);
+                case Http.Reply.Lost(String detail) ->
+                    throw RequestFailedException.noResponse(node + " did not respond (" + detail
+                            + "). The request may have been applied; check before you retry it.");
             }
         }
-        throw RequestFailedException.unreachable("No controller answers (" + String.join("; ", failures)
-                + "): start one, or name another with --controller or CONTROLLER. If most controllers are lost for"
-                + " good, see 'quorate controller recover --help'.");
-    }
-
-    private static RequestFailedException lost(String whom, String detail) {
-        return RequestFailedException.noResponse(whom + " did not answer (" + detail
-                + "): whether it was carried out is not known; look before you repeat it.");
-    }
-
-    private static Http.Reply.Response successful(Http.Reply.Response answered) throws RequestFailedException {
-        if (!answered.isSuccess()) {
-            throw RequestFailedException.fromResponse(answered);
-        }
-        return answered;
-    }
-
-    /** Asks any worker for something that every worker can do. */
-    public JsonNode anyWorker(String method, String target) throws RequestFailedException {
-        return worker(workersFor(""), new Http.Request(method, target, Optional.empty()))
-                .json();
+        throw RequestFailedException.unreachable(
+                "No " + role + " answers (" + String.join("; ", failures) + ")" + advice);
     }
 
     /** Sends a batch to any worker. */
@@ -174,7 +164,7 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** A cluster without partitions yet has none to name; whoever is asked then says what is missing. */
+    /** A cluster without partitions yet has none to name; whoever is request then says what is missing. */
     private void addReplicas(String key, Set<String> workers) {
         try {
             JsonNode map = controller("/map?key=" + encoded(key));
@@ -188,28 +178,11 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** Asks the first of the workers that is reached. */
-    public Http.Reply.Response worker(List<String> workers, Http.Request asked) throws RequestFailedException {
-        List<String> failures = new ArrayList<>();
-        for (String worker : workers) {
-            switch (http.send(worker, asked, limit)) {
-                case Http.Reply.Response answered -> {
-                    return successful(answered);
-                }
-                case Http.Reply.NotSent(String detail) -> failures.add(worker + ": " + detail);
-                case Http.Reply.Lost(String detail) -> {
-                    if (!asked.method().equals("GET")) {
-                        throw lost(worker, detail);
-                    }
-                    failures.add(worker + ": " + detail);
-                }
-            }
-        }
-        throw RequestFailedException.unreachable(
-                "No worker answers (" + String.join("; ", failures) + "); it was not carried out.");
+    /** Sends one request to the first reachable worker, without routing or retries. */
+    public Http.Reply.Response worker(List<String> workers, Http.Request request) throws RequestFailedException {
+        return send("worker", workers, request, "; the request was not applied.");
     }
 
-    /** The body of a write: the value as text. */
     public static String valueBody(String value) {
         return MAPPER.writeValueAsString(Map.of("value", value));
     }

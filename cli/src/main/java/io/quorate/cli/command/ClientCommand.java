@@ -5,9 +5,9 @@ import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.server.config.InvalidSettingsException;
 
-/** A verb that asks the controllers of a running cluster and prints what they say. */
+/** A command that sends requests to the controllers of a running cluster. */
 public abstract class ClientCommand extends RemoteCommand {
-    /** Asks the controllers and prints the answer. */
+    /** Sends the requests and prints the result. */
     protected abstract void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException;
 
     @Override

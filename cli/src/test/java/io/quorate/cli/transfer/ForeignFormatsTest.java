@@ -59,7 +59,7 @@ class ForeignFormatsTest {
         assertThat(read("key,name\na,1").getFirst()).contains("line 1", "it has key, name");
         assertThat(read("key,value\na,1,2").getFirst()).contains("line 2", "3 cells");
         assertThat(read("key,value\na,'1").getFirst()).contains("line 2", "invalid CSV");
-        assertThat(read("{'header':{},'kvs':[{'key':'YQ=='}").getFirst()).contains("cut off");
+        assertThat(read("{'header':{},'kvs':[{'key':'YQ=='}").getFirst()).contains("truncated JSON");
         assertThat(read("{'header':{},'kvs':[{'key':'YQ==','value':'','lease':7}],'more':true}")
                         .toString())
                 .contains("lease", "--limit");

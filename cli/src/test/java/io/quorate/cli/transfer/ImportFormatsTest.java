@@ -93,8 +93,8 @@ class ImportFormatsTest {
         Path file = Files.write(root.resolve("in"), content);
         cluster.failsAt = 2;
         cluster.failures = 1;
-        cluster.failureStatus = 503;
-        cluster.failure = FakeCluster.problem("no-quorum", "not_applied");
+        cluster.failureStatus = 507;
+        cluster.failure = FakeCluster.problem("disk-full", "not_applied");
 
         assertThat(read(PLAN, new ImportInput.File(file, Quotes.AUTO)).exitCode())
                 .isNotZero();
@@ -113,7 +113,7 @@ class ImportFormatsTest {
                 SKIP, text("[{\"key\":\"a\",\"value\":\"1\"},\n{\"key\":\"b\" 2}, {\"key\":\"c\",\"value\":\"3\"}]"));
 
         assertThat(ending.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(ending.stopped().orElse("")).startsWith("line 2: it is not valid JSON");
+        assertThat(ending.stopped().orElse("")).startsWith("line 2: invalid JSON");
     }
 
     @Test
@@ -124,7 +124,7 @@ class ImportFormatsTest {
         assertThat(ending.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(ending.counts().refused()).isEqualTo(1);
         assertThat(ending.counts().written()).isEqualTo(1);
-        assertThat(notes).singleElement().asString().startsWith("line 1: it has 63");
+        assertThat(notes).singleElement().asString().startsWith("line 1: the line has 63");
     }
 
     @Test

@@ -179,7 +179,7 @@ class ImporterTest {
         assertThat(cluster.records).hasSize(128);
         assertThat(progress).exists();
 
-        lines[200] = line("mended");
+        lines[200] = line("fixed");
         ended(
                 read(RESUME, lines),
                 ExitCode.OK,
@@ -371,7 +371,7 @@ class ImporterTest {
             assertThat(cluster.records.get(Bytes.utf8("a/b c"))).hasToString("{\"value\":\"hé\"}");
             assertThat(cluster.records.get(Bytes.utf8("n"))).hasToString("{\"value\":\"5\"}");
         } else {
-            assertThat(ending.stopped().orElseThrow()).startsWith("file torn: not the JSON of a record");
+            assertThat(ending.stopped().orElseThrow()).startsWith("file torn: invalid JSON record");
         }
     }
 
@@ -384,7 +384,7 @@ class ImporterTest {
         Files.writeString(folder.resolve("k200"), "");
         assertThat(read(PLAN, new ImportInput.Directory(folder)).stopped().orElseThrow())
                 .startsWith("file k200: ");
-        Files.writeString(folder.resolve("k200"), "{\"value\": \"mended\"}");
+        Files.writeString(folder.resolve("k200"), "{\"value\": \"fixed\"}");
 
         ended(
                 read(RESUME, new ImportInput.Directory(folder)),

@@ -103,12 +103,12 @@ class LineSourceTest {
                 "{\"keyBase64\":1234,\"value\":1}         | keyBase64 is not valid Base64",
                 "{\"key\":\"k\",\"valueBase64\":\"!\"}    | valueBase64 is not valid Base64",
                 "{\"key\":\"k\",\"value\":\"\\ud83d\"}    | surrogate",
-                "{\"key\":\"k\",\"value\":1,\"ttl\":\"5s\"} | no member 'ttl'",
-                "{\"key\":\"k\",\"value\":1,\"contentType\":\"a\\n\"} | contentType is",
-                "{\"key\":\"k\",\"value\":1,\"contentType\":5} | contentType is",
-                "{\"key\":\"k\",\"value\":1,\"revision\":\"x\"} | revision is",
-                "{\"key\":\"k\",\"value\":1,\"expiresMillis\":\"1\"} | expiresMillis is",
-                "{\"key\":\"k\",\"value\":1,\"expiresMillis\":-1} | expiresMillis is",
+                "{\"key\":\"k\",\"value\":1,\"ttl\":\"5s\"} | unknown member 'ttl'",
+                "{\"key\":\"k\",\"value\":1,\"contentType\":\"a\\n\"} | contentType must be",
+                "{\"key\":\"k\",\"value\":1,\"contentType\":5} | contentType must be",
+                "{\"key\":\"k\",\"value\":1,\"revision\":\"x\"} | revision must be",
+                "{\"key\":\"k\",\"value\":1,\"expiresMillis\":\"1\"} | expiresMillis must be",
+                "{\"key\":\"k\",\"value\":1,\"expiresMillis\":-1} | expiresMillis must be",
             })
     void anInvalidRecordStatesTheReason(String line, String why) throws IOException {
         assertThat(((ParseResult.Malformed) only(line)).reason()).contains(why);
@@ -118,6 +118,6 @@ class LineSourceTest {
     void invalidUtf8IsMalformed() throws IOException {
         byte[] line = "{\"key\":\"k\",\"value\":\"?\"}".getBytes(StandardCharsets.UTF_8);
         line[20] = (byte) 0xFF;
-        assertThat(reads(line).getFirst().result()).isEqualTo(new ParseResult.Malformed("it is not UTF-8"));
+        assertThat(reads(line).getFirst().result()).isEqualTo(new ParseResult.Malformed("invalid UTF-8"));
     }
 }
