@@ -68,10 +68,7 @@ final class MessageSamples {
         samples.put("heard", new Message.HeartbeatAck(19, true));
         samples.put(
                 "controllers", new Message.Controllers(List.of("http://10.0.0.1:8000", "http://controller-2:8000")));
-        List<String> names = List.of("Round", "Ends", "Stored", "Stopped", "RestoreWanted", "RestoreProgress");
-        for (int i = 0; i < BackupSamples.MESSAGES.size(); i++) {
-            samples.put("backup-" + names.get(i), new Message.Backup(BackupSamples.MESSAGES.get(i)));
-        }
+        addBackups(samples);
         samples.put("replication-requests-none", new Message.ReplicationRequests(List.of()));
         samples.put("replication-requests", requests());
         addClockOffsets(samples);
@@ -137,6 +134,13 @@ final class MessageSamples {
                 new DirectiveReply.LeaseReleased(4, 8, W1),
                 new DirectiveReply.TermTooOld(5, 9, W2),
                 new DirectiveReply.NotHeld(6, W1)));
+    }
+
+    private static void addBackups(Map<String, Message> samples) {
+        List<String> names = List.of("Round", "Ends", "Stored", "Stopped", "RestoreWanted", "RestoreProgress");
+        for (int i = 0; i < BackupSamples.MESSAGES.size(); i++) {
+            samples.put("backup-" + names.get(i), new Message.Backup(BackupSamples.MESSAGES.get(i)));
+        }
     }
 
     private static void addRouting(Map<String, Message> samples) {

@@ -110,6 +110,6 @@ class S3ProfileTest {
     void anUnusableCaBundleIsReported() throws IOException {
         assertThatThrownBy(profile("ca_bundle = \"no such.pem\"")::trust)
                 .hasMessageContainingAll("cannot read ca_bundle no such.pem", "no such file");
-        assertThatThrownBy(profile("ca_bundle = s3")::trust).hasMessageContaining("holds no certificate");
+        assertThatThrownBy(profile("ca_bundle = s3")::trust).hasMessageContaining("contains no PEM certificate");
     }
 }
