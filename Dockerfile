@@ -10,7 +10,7 @@ RUN if [ -f pom.xml ]; then ./quorate --version && deploy/image cli/target/dist 
 FROM scratch
 COPY --from=build /image /
 
-# A named volume that is mounted here takes over the owner.
+# A named volume that is mounted here inherits this directory's owner.
 VOLUME /app/data
 WORKDIR /app
 USER 10001:10001

@@ -12,7 +12,7 @@
   <name>Quorate benchmarks</name>
 
   <properties>
-    <!-- What JMH generates is no source of this project. -->
+    <!-- The code that JMH generates is not subject to the checks of this project. -->
     <quorate.errorprone>-XepExcludedPaths:.*/generated-sources/.*</quorate.errorprone>
   </properties>
 

@@ -15,7 +15,7 @@
     <quorate.platform>linux-x64</quorate.platform>
   </properties>
 
-  <!-- What goes into the packages; whoever takes the runtime gets none of it on the class path. -->
+  <!-- The contents of the packages. Projects that depend on the runtime do not get them on their class path. -->
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -13,7 +13,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- The oldest that it works with. Its tests need a runtime, and are among the acceptance tests. -->
+    <!-- The oldest supported version. The tests of this module need a runtime, so they are among the acceptance tests. -->
     <junit.version>5.10.2</junit.version>
   </properties>
 

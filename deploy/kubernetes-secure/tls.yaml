@@ -1,4 +1,4 @@
-# A secret for each pod, which finds its own in the folder of its name. Add one before you add a worker.
+# One secret per pod, mounted in a directory named after the pod. Add one before you add a worker.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

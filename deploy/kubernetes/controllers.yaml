@@ -26,7 +26,7 @@ metadata:
 spec:
   serviceName: quorate-controller
   replicas: 3
-  # The first is never ready alone.
+  # The first pod cannot become ready without the others.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
@@ -62,7 +62,7 @@ spec:
             - {name: DOMAIN, value: quorate-controller.$(NAMESPACE).svc}
             - name: CONTROLLERS
               value: quorate-controller-0@quorate-controller-0.$(DOMAIN):8000:9000,quorate-controller-1@quorate-controller-1.$(DOMAIN):8000:9000,quorate-controller-2@quorate-controller-2.$(DOMAIN):8000:9000
-            # A worker that is back by then keeps its replicas.
+            # A worker that returns within this time keeps its replicas.
             - {name: HEARTBEAT_TIMEOUT, value: 20s}
             - name: ALLOWED_HOSTS
               value: quorate-controller,quorate-controller.$(NAMESPACE),quorate-controller.$(NAMESPACE).svc,quorate-controller.$(NAMESPACE).svc.cluster.local
@@ -71,7 +71,7 @@ spec:
             - {name: peer, containerPort: 9000}
           startupProbe: {httpGet: {path: /livez, port: http}, periodSeconds: 2, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: http}, timeoutSeconds: 5, failureThreshold: 6}
-          # An update continues when the pod has caught up and its old address has left the DNS caches. The delay is
+          # A rolling update continues when the pod has caught up and its old address has left the DNS caches. The delay is
           # here because Kubernetes before 1.34 ignores minReadySeconds under Parallel.
           readinessProbe: {httpGet: {path: /rolloutz, port: http}, initialDelaySeconds: 30, periodSeconds: 2, timeoutSeconds: 2}
           resources:

@@ -26,7 +26,7 @@ metadata:
 spec:
   serviceName: quorate-worker
   replicas: 4
-  # The first is never ready alone.
+  # The first pod cannot become ready without the others.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: worker}
@@ -76,10 +76,10 @@ spec:
             - {name: peer, containerPort: 9001}
           startupProbe: {httpGet: {path: /livez, port: http}, periodSeconds: 2, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: http}, timeoutSeconds: 5, failureThreshold: 6}
-          # An update continues when the pod has caught up and its old address has left the DNS caches. The delay is
+          # A rolling update continues when the pod has caught up and its old address has left the DNS caches. The delay is
           # here because Kubernetes before 1.34 ignores minReadySeconds under Parallel.
           readinessProbe: {httpGet: {path: /rolloutz, port: http}, initialDelaySeconds: 30, periodSeconds: 2, timeoutSeconds: 2}
-          # The service stops sending clients; then SIGTERM has the worker hand its leaderships over.
+          # The service stops routing clients to the pod; then SIGTERM makes the worker transfer its leaderships.
           lifecycle:
             preStop: {exec: {command: [sleep, "3"]}}
           resources:

@@ -1,4 +1,4 @@
-# promtool test rules alerts-test.yml: all is well for 20 minutes, then everything goes wrong.
+# promtool test rules alerts-test.yml: the cluster is healthy for 20 minutes, then every alert fires.
 rule_files: [alerts.yml]
 tests:
   - interval: 1m

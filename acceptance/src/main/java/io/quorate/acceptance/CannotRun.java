@@ -4,7 +4,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/** A run that cannot be made on this machine says why in one line and ends with its exit code. Thread-safe. */
+/** Prints a one-line reason and exits with 1 when a run cannot start on this machine. Thread-safe. */
 public final class CannotRun implements IExecutionExceptionHandler {
     private static final int EXIT_CODE = 1;
 

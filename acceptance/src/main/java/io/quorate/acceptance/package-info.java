@@ -1,4 +1,4 @@
-/** What the runs against a cluster of real processes have in common. */
+/** Code shared by the torture test and the fuzzer. */
 @NullMarked
 package io.quorate.acceptance;
 

@@ -12,11 +12,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
 
-/** The entry point of {@code quorate bench} but for {@code micro}, which is JMH's. */
+/** The entry point of {@code quorate bench}, except for {@code micro}, which runs JMH. */
 @Command(
         name = "quorate bench",
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "VERB",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             LoadCommand.class,
             PeersCommand.class,
@@ -26,12 +26,11 @@ import picocli.CommandLine.IExecutionExceptionHandler;
             SizeCommand.class
         },
         description = {
-            "Measures how fast Quorate is. 'quorate bench micro' runs JMH on single paths.",
-            "Exit codes: 0 measured, 1 it could not measure, 2 the command line is wrong, 3 an acknowledged"
-                    + " write was lost."
+            "Runs benchmarks. 'quorate bench micro' runs the JMH microbenchmarks.",
+            "Exit codes: 0 success, 1 could not run, 2 usage error, 3 an acknowledged write was lost."
         })
 public final class BenchMain {
-    /** A run that cannot be made, or whose server is lost, says why in one line. */
+    /** Prints a one-line reason when a run cannot start or loses its server. */
     private static final IExecutionExceptionHandler CANNOT_RUN = (failure, command, parsed) -> {
         if (failure instanceof IllegalStateException) {
             command.getErr().println(failure.getMessage());

@@ -1,4 +1,4 @@
-/** How fast Quorate is, measured: single paths, load on a cluster, and the same load on others. */
+/** Microbenchmarks, cluster benchmarks, and comparisons with other stores. */
 @NullMarked
 package io.quorate.benchmarks;
 

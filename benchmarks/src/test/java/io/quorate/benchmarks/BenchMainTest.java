@@ -18,10 +18,7 @@ class BenchMainTest {
         try (LoopbackStore store = LoopbackStore.honest()) {
             assertThat(load(store, "put:2x2,get:2")).isZero();
         }
-        assertThat(printed.toString())
-                .contains("put:2x2")
-                .contains("get:2")
-                .contains("every acknowledged write is there");
+        assertThat(printed.toString()).contains("put:2x2").contains("get:2").contains("no acknowledged write was lost");
     }
 
     @Test
@@ -37,7 +34,7 @@ class BenchMainTest {
         LoopbackStore gone = LoopbackStore.honest();
         gone.close();
         assertThat(load(gone, "get:2")).isEqualTo(1);
-        assertThat(printed.toString().lines().toList()).last().asString().startsWith("Nobody takes connections");
+        assertThat(printed.toString().lines().toList()).last().asString().startsWith("Cannot connect to");
     }
 
     @Test

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The SBOM of a distribution as it is packed, and the licences of its parts. */
+/** Generates the SBOM of a packaged distribution and the license files of its components. */
 record PartsList(Path home, Path ofMaven) {
     /** Contents by path. */
     Map<String, String> files() {
@@ -22,7 +22,7 @@ record PartsList(Path home, Path ofMaven) {
         Map<String, String> files = new TreeMap<>();
         Set<String> lines = new TreeSet<>();
         for (JsonNode part : sbom.path("components")) {
-            // Some jars lose native code, so Maven's hashes are not theirs.
+            // Packaging strips native code from some jars, which invalidates Maven's hashes.
             ((ObjectNode) part).remove(List.of("hashes", "scope"));
             List<String> names = new ArrayList<>();
             for (JsonNode choice : part.path("licenses")) {
@@ -55,7 +55,7 @@ record PartsList(Path home, Path ofMaven) {
         }
         files.put(
                 "licenses/README",
-                "The parts of Quorate and their licences. Jars keep their own notices in META-INF.\n\n"
+                "The components of Quorate and their licenses. Each jar has its own notices in META-INF.\n\n"
                         + String.join("\n", lines) + "\n");
         files.put("sbom.json", sbom.toPrettyString() + "\n");
         return files;

@@ -1,4 +1,4 @@
-/** What a release says about itself. The scripts beside this module's sources pack it. */
+/** Generates the documentation and metadata of a release. The scripts in this module package it. */
 @NullMarked
 package io.quorate.deploy;
 

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A process of {@code quorate test-host}. It serves one cluster at a time, and is kept for the next. */
+/** A {@code quorate test-host} process. It runs one node at a time and is reused by later clusters. */
 final class Host {
     private static final long ANSWER_SECONDS = 60;
     private static final String DONE = "done";
@@ -34,7 +34,7 @@ final class Host {
         this.log = Files.createTempFile(Installation.folder(), role, ".log");
         ProcessBuilder builder =
                 new ProcessBuilder(Installation.program().toString(), "test-host").redirectError(log.toFile());
-        // Agents and options for the JVM of the tests are not meant for this one.
+        // The Java agents and options of the test JVM must not apply to this one.
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         this.process = builder.start();
         ALL.add(this);
@@ -43,7 +43,7 @@ final class Host {
         listener.start();
     }
 
-    /** One that has had that role before, or a new one. */
+    /** Returns an idle host that has run this role before, or a new host. */
     static Host take(String role) {
         Host kept = idle(role).poll();
         return kept == null ? launch(role) : kept;
@@ -66,7 +66,7 @@ final class Host {
             lines.lines()
                     .filter(line -> line.equals(DONE) || line.startsWith(REFUSED))
                     .forEach(answers::add);
-            answers.add(REFUSED + "The process has ended: " + log());
+            answers.add(REFUSED + "The process exited: " + log());
         } catch (IOException | UncheckedIOException closed) {
             answers.add(REFUSED + closed);
         }
@@ -80,7 +80,7 @@ final class Host {
                     .append(String.join("\t", words))
                     .append('\n')
                     .flush();
-        } catch (IOException ended) { // The answer says so.
+        } catch (IOException ended) { // The listener thread reports the exit.
         }
         return this;
     }
@@ -94,7 +94,7 @@ final class Host {
                     kill();
                     throw new IllegalStateException(
                             answer == null
-                                    ? "A " + role + " does not answer: " + log()
+                                    ? "A " + role + " is not responding: " + log()
                                     : answer.substring(REFUSED.length()));
                 }
             }
@@ -125,7 +125,7 @@ final class Host {
         ALL.forEach(Host::kill);
     }
 
-    /** Leaves it to the next cluster, unless it is broken. */
+    /** Returns the host to the pool, unless it has failed. */
     void release() {
         try {
             if (process.isAlive()) {

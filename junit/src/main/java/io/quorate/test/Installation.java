@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime that tests start, and the folder for all that they write, which goes when this JVM ends. */
+/** The Quorate runtime that tests start, and their temporary directory, which is deleted when the JVM exits. */
 final class Installation {
     private static final String ARCHIVE = "/quorate-runtime.tar.gz";
 
@@ -41,8 +41,8 @@ final class Installation {
         try (InputStream archive = Installation.class.getResourceAsStream(ARCHIVE)) {
             if (archive == null) {
                 throw new IllegalStateException(
-                        "There is no Quorate to start: add io.quorate:quorate-runtime with the classifier linux-x64,"
-                                + " or set QUORATE_HOME to an unpacked archive.");
+                        "No Quorate runtime was found. Add the dependency io.quorate:quorate-runtime"
+                                + " with the classifier linux-x64, or set QUORATE_HOME to an unpacked archive.");
             }
             Path into = Files.createTempDirectory(folder(), "runtime-");
             Path packed = into.resolve("packed");

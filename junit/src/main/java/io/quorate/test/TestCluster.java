@@ -32,8 +32,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A controller, {@code c1}, and workers, {@code w1} and so on: each a process, on loopback ports and in a folder of its own.
- * A fault is in force when its method returns. Thread-safe.
+ * A test cluster with a controller, {@code c1}, and workers, {@code w1} and so on. Each node is a process with its own
+ * loopback ports and data directory. An injected fault is in effect when its method returns. Thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
     private static final String CONTROLLER = "c1";
@@ -50,10 +50,13 @@ public final class TestCluster implements AutoCloseable {
             .proxy(HttpClient.Builder.NO_PROXY)
             .build();
 
-    /** A controller waits this long for a worker; a slower start may have left one without its replicas. */
+    /**
+     * The controller waits this long for workers to join. After a slower startup, a worker may not have its replicas
+     * yet.
+     */
     private static final Duration JOIN_PATIENCE = Duration.ofSeconds(3);
 
-    /** The ports of all clusters in this JVM, bound or not, each with its cluster's folder. */
+    /** The ports reserved by all clusters in this JVM, each mapped to its cluster's directory. */
     private static final Map<Integer, Path> TAKEN = new ConcurrentHashMap<>();
 
     private record Ports(int http, int peer, int redis) {}
@@ -62,7 +65,7 @@ public final class TestCluster implements AutoCloseable {
     private final Map<String, Ports> ports = new LinkedHashMap<>();
     private final Map<String, Host> running = new TreeMap<>();
 
-    /** For each killed worker, a JVM that is getting ready to take its place. */
+    /** For each killed worker, a JVM that is warming up to replace it. */
     private final Map<String, Host> spares = new HashMap<>();
 
     private final Set<String> paused = new HashSet<>();
@@ -92,11 +95,12 @@ public final class TestCluster implements AutoCloseable {
      *
      * @param workers 1 to 16
      * @param settings such as {@code WRITE_QUORUM=3}
-     * @throws IllegalStateException with the reason, if it does not start
+     * @throws IllegalStateException if the cluster fails to start
      */
     public static TestCluster launch(int workers, String... settings) {
         if (workers < 1 || workers > MAX_WORKERS) {
-            throw new IllegalArgumentException("a test has 1 to " + MAX_WORKERS + " workers, not " + workers);
+            throw new IllegalArgumentException(
+                    "A test cluster must have 1 to " + MAX_WORKERS + " workers, not " + workers + ".");
         }
         try {
             return new TestCluster(workers, List.of(settings)).startAll();
@@ -145,27 +149,27 @@ public final class TestCluster implements AutoCloseable {
                                 "REDIS_PORT=" + own.redis()));
     }
 
-    /** A client, which is closed with the cluster. */
+    /** Returns a client, which is closed with the cluster. */
     public QuorateClient client() {
         return client;
     }
 
-    /** The ids of all workers, whether they run or not. */
+    /** Returns the IDs of all workers, including stopped ones. */
     public List<String> workers() {
         return ports.keySet().stream().skip(1).toList();
     }
 
-    /** The HTTP address of a process. */
+    /** Returns the HTTP address of a node. */
     public String address(String id) {
         return "http://127.0.0.1:" + ports(id).http();
     }
 
-    /** Where Redis clients reach a worker. */
+    /** Returns the Redis address of a worker. */
     public String redisAddress(String worker) {
         return "redis://127.0.0.1:" + ports(worker).redis();
     }
 
-    /** The worker that the controller names as the leader of a key; waits until there is one. */
+    /** Returns the leader of the key's partition according to the controller, waiting until there is one. */
     public String leaderOf(String key) {
         return await(
                         CONTROLLER,
@@ -175,7 +179,7 @@ public final class TestCluster implements AutoCloseable {
                 .group(1);
     }
 
-    /** Ends a process with SIGKILL. Its data stays. */
+    /** Kills a node with SIGKILL. Its data is retained. */
     public synchronized void kill(String id) {
         host(id).kill();
         running.remove(id);
@@ -186,7 +190,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** A host that starts and ends a worker of no cluster, and so has loaded its classes. */
+    /** Returns a host that has loaded its classes by starting and stopping a throwaway worker. */
     private Host warmedUp() {
         try {
             String nobody = "http://127.0.0.1:" + ports(CONTROLLER).redis();
@@ -204,58 +208,59 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Starts a killed process again. */
+    /** Restarts a killed node. */
     public synchronized void start(String id) {
         if (running.containsKey(id)) {
-            throw new IllegalStateException(id + " runs already");
+            throw new IllegalStateException(id + " is already running.");
         }
         begin(id);
         host(id).await();
     }
 
-    /** Suspends a process with SIGSTOP: it keeps its connections and answers nobody. */
+    /** Suspends a node with SIGSTOP: its connections stay open, but it does not respond. */
     public synchronized void pause(String id) {
         host(id).signal("STOP");
         paused.add(id);
     }
 
-    /** Lets a suspended process go on. */
+    /** Resumes a suspended node. */
     public synchronized void resume(String id) {
         host(id).signal("CONT");
         paused.remove(id);
         host(id).await();
     }
 
-    /** Cuts a worker off from the rest of the cluster. Clients still reach it. */
+    /** Isolates a worker from the rest of the cluster (a network partition). Clients can still reach it. */
     public synchronized void cut(String worker) {
         if (worker.equals(CONTROLLER)) {
-            throw new IllegalArgumentException("only workers are cut off: pause the controller instead");
+            throw new IllegalArgumentException("Only workers can be isolated. Pause the controller instead.");
         }
         tell(worker, "cut", "true");
         cut.add(worker);
     }
 
-    /** Ends all cuts. */
+    /** Ends all network partitions. */
     public synchronized void reconnect() {
         cut.forEach(id -> tell(id, "cut", "false"));
         cut.clear();
     }
 
-    /** Turns the clocks of all processes forward, so that keys expire. Requests that are under way may time out. */
+    /** Advances the clocks of all nodes, for example to expire keys. Requests in flight may time out. */
     public synchronized void advance(Duration time) {
         if (time.isNegative() || ahead.plus(time).compareTo(MAX_AHEAD) > 0) {
-            throw new IllegalArgumentException("clocks go forward, by a hundred years at most, not by " + time);
+            throw new IllegalArgumentException("Cannot advance the clocks by " + time
+                    + ": the duration must not be negative, and the total is limited to 100 years.");
         }
         ahead = ahead.plus(time);
         running.keySet().forEach(id -> tell(id, "ahead", Long.toString(ahead.toMillis())));
     }
 
-    /** The time by the cluster's clocks. */
+    /** Returns the current time on the cluster's clocks. */
     public synchronized Instant now() {
         return Instant.now().plus(ahead);
     }
 
-    /** Waits, for a minute at most, until every partition has a leader and all its replicas. */
+    /** Waits up to a minute until every partition has a leader and all its replicas. */
     public synchronized void awaitHealthy() {
         awaitPartitions(HEALTHY);
     }
@@ -267,7 +272,7 @@ public final class TestCluster implements AutoCloseable {
         await(CONTROLLER, "/partitions", wanted);
     }
 
-    /** What a process has logged, for earlier tests too. */
+    /** Returns the log of a node's process, including output from earlier tests. */
     public synchronized String log(String id) {
         return host(id).log();
     }
@@ -294,7 +299,7 @@ public final class TestCluster implements AutoCloseable {
                 break;
             }
         }
-        throw new IllegalStateException(id + " still answers " + target + " with " + last);
+        throw new IllegalStateException(id + " timed out on " + target + "; last response: " + last);
     }
 
     private void tell(String id, String... words) {
@@ -306,15 +311,17 @@ public final class TestCluster implements AutoCloseable {
 
     private Host host(String id) {
         return Optional.ofNullable(running.get(id))
-                .orElseThrow(() -> new IllegalStateException(id + " does not run; " + running.keySet() + " do"));
+                .orElseThrow(
+                        () -> new IllegalStateException(id + " is not running. Running nodes: " + running.keySet()));
     }
 
     private Ports ports(String id) {
         return Optional.ofNullable(ports.get(id))
-                .orElseThrow(() -> new IllegalArgumentException(id + " is none of " + ports.keySet()));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(id + " is not a node of this cluster. Nodes: " + ports.keySet()));
     }
 
-    /** Ends the cluster and deletes its data. */
+    /** Stops the cluster and deletes its data. */
     @Override
     public synchronized void close() {
         client.close();

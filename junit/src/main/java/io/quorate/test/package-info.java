@@ -1,4 +1,7 @@
-/** A JUnit extension that gives each test a cluster of real processes, and the means to break it. See {@link io.quorate.test.Quorate}. */
+/**
+ * A JUnit extension that gives each test a cluster of real processes, with fault injection. See {@link
+ * io.quorate.test.Quorate}.
+ */
 @NullMarked
 package io.quorate.test;
 

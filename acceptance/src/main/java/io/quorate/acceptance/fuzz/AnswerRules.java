@@ -11,7 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What has to hold of every answer, whatever was asked. */
+/** Invariants of every HTTP response, whatever the request was. */
 final class AnswerRules {
     private static final Set<Integer> FAILURES_OF_THE_TABLE = Set.of(503, 504, 507);
     private static final Pattern INSIDE = Pattern.compile(
@@ -20,17 +20,17 @@ final class AnswerRules {
 
     private AnswerRules() {}
 
-    /** What is wrong with one answer. */
+    /** Returns the invariants that one response violates. */
     static List<String> complaints(RawAnswer answer) {
         List<String> complaints = new ArrayList<>();
         if (answer.status() >= 500 && !FAILURES_OF_THE_TABLE.contains(answer.status())) {
-            complaints.add("the status " + answer.status());
+            complaints.add("unexpected status " + answer.status());
         }
-        // What HTTP calls a status is no word of the server's.
+        // Skip the status line: its reason phrase is defined by HTTP and may contain "Error".
         String words = answer.head().replaceFirst(".*", "") + "\n" + answer.body();
         Matcher inside = INSIDE.matcher(words);
         if (inside.find()) {
-            complaints.add("it tells of the inside: " + inside.group());
+            complaints.add("the response leaks internals: " + inside.group());
         }
         if (answer.status() >= 400) {
             problem(answer).ifPresent(complaints::add);
@@ -40,9 +40,9 @@ final class AnswerRules {
 
     private static Optional<String> problem(RawAnswer answer) {
         if (!answer.headers().getOrDefault("Content-Type", "").equals("application/problem+json")) {
-            return Optional.of("an error that is no application/problem+json");
+            return Optional.of("the error response is not application/problem+json");
         }
-        // To HEAD there is the length of a body, and none.
+        // A response to HEAD has a Content-Length but no body.
         return answer.body().isEmpty()
                         && !answer.headers().getOrDefault("Content-Length", "0").equals("0")
                 ? Optional.empty()
@@ -58,13 +58,13 @@ final class AnswerRules {
                     && !body.path("detail").asString("").isEmpty()
                     && body.has("outcome")
                     && body.has("retryable");
-            return whole ? Optional.empty() : Optional.of("a problem that is not whole");
+            return whole ? Optional.empty() : Optional.of("the problem document is incomplete");
         } catch (JacksonException malformed) {
-            return Optional.of("a problem that is no JSON");
+            return Optional.of("the problem document is not valid JSON");
         }
     }
 
-    /** What is wrong with all that came on a connection. */
+    /** Returns the violations in everything received on a connection. */
     static List<String> complaints(Burst burst, Received received) {
         RawAnswer.Stream stream = RawAnswer.parse(received.bytes());
         List<String> complaints = new ArrayList<>();
@@ -72,7 +72,7 @@ final class AnswerRules {
                 .forEach(answer -> complaints(answer)
                         .forEach(wrong -> complaints.add(wrong + ": " + answer.head() + "\n" + answer.body())));
         if (!stream.isCutOff()) {
-            complaints.add("what is no answer came: " + stream.rest());
+            complaints.add("received bytes that are not an HTTP response: " + stream.rest());
         }
         if (burst.ending() == Burst.Ending.ASKED) {
             answered(burst, received, stream).ifPresent(complaints::add);
@@ -85,7 +85,7 @@ final class AnswerRules {
             return Optional.empty();
         }
         if (!received.closed()) {
-            return Optional.of("the server neither answered nor closed the connection");
+            return Optional.of("the server neither responded nor closed the connection");
         }
         long finals = stream.answers().stream()
                 .filter(answer -> answer.status() >= 200)
@@ -94,6 +94,6 @@ final class AnswerRules {
                 !stream.answers().isEmpty() && stream.answers().getLast().closes();
         return finals == burst.requests() + 1 || closedEarly
                 ? Optional.empty()
-                : Optional.of(burst.requests() + 1 + " requests had " + finals + " answers");
+                : Optional.of(burst.requests() + 1 + " requests received " + finals + " responses");
     }
 }

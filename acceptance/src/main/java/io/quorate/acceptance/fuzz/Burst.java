@@ -1,23 +1,21 @@
 package io.quorate.acceptance.fuzz;
 
 /**
- * What one connection sends.
+ * The pipelined requests of one connection.
  *
- * @param number decides, with the seed of the run, all that is in it
- * @param target which process it goes to, from 0
- * @param requests how many are in it
- * @param bytes of all of them
- * @param ending how the connection ends
+ * @param number determines the contents, together with the seed of the run
+ * @param target the index of the node that receives them
+ * @param requests the number of requests
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Burst(long number, RequestKind kind, int target, int requests, byte[] bytes, Ending ending) {
-    /** How a connection ends. */
+    /** How the connection is closed. */
     enum Ending {
-        /** The last request asks the server to close, after all answers. */
+        /** The last request has {@code Connection: close}. */
         ASKED,
-        /** Nobody knows where a request ends for the server: the sender closes after a short silence. */
+        /** The request boundaries are ambiguous, so the client closes after a short idle time. */
         SILENCE,
-        /** The sender resets the connection without waiting for an answer. */
+        /** The client resets the connection without waiting for a response. */
         RESET
     }
 }

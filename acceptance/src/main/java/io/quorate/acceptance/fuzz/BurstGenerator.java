@@ -4,7 +4,7 @@ import io.quorate.acceptance.fuzz.Burst.Ending;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes requests: the same seed and number make the same ones. */
+/** Generates bursts deterministically from a seed and a burst number. */
 final class BurstGenerator {
     private static final int MOST_REQUESTS = 16;
     private static final String CLOSING = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
@@ -27,7 +27,7 @@ final class BurstGenerator {
     private final Vocabulary vocabulary;
     private final int targets;
 
-    /** @param targets how many processes there are */
+    /** @param targets the number of nodes */
     BurstGenerator(long seed, Vocabulary vocabulary, int targets) {
         this.seed = seed;
         this.vocabulary = vocabulary;
@@ -56,7 +56,7 @@ final class BurstGenerator {
         return new Burst(number, kind, target, requests, RequestText.bytes(text), ending);
     }
 
-    /** Neighbours have nothing in common: the finalizer of MurmurHash3. */
+    /** Decorrelates consecutive burst numbers with the MurmurHash3 finalizer. */
     private static long mixed(long seed, long number) {
         long bits = seed * 0x9E3779B97F4A7C15L + number;
         bits = (bits ^ (bits >>> 33)) * 0xFF51AFD7ED558CCDL;

@@ -11,7 +11,7 @@ import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Well-formed requests to the processes of a cluster on loopback. */
+/** Sends well-formed requests to the nodes of a cluster on loopback. */
 final class Client implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -19,7 +19,7 @@ final class Client implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** An answer; its status is 0 when none came. */
+    /** A response, with status 0 if none was received. */
     record Reply(int status, String body) {
         boolean isSuccess() {
             return status / 100 == 2;

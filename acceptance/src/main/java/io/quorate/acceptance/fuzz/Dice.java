@@ -3,18 +3,18 @@ package io.quorate.acceptance.fuzz;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Choices made at random. */
+/** Random choices. */
 record Dice(RandomGenerator random) {
     <T> T any(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** A number from 0 to one less than the bound. */
+    /** Returns a number from 0 (inclusive) to {@code bound} (exclusive). */
     int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** True once in so many times. */
+    /** Returns true with probability {@code 1 / times}. */
     boolean onceIn(int times) {
         return random.nextInt(times) == 0;
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Sends requests made at random to a cluster, and looks at every answer and at the cluster afterwards. */
+/** Sends random requests to a cluster, validates every response, and verifies the cluster's data afterwards. */
 final class Fuzz {
     private static final long PROGRESS = 100_000;
 
@@ -19,8 +19,8 @@ final class Fuzz {
     private final Tally tally = new Tally();
 
     /**
-     * @param connections how many are open at once
-     * @param events hears how far it is
+     * @param connections the number of concurrent connections
+     * @param events receives progress messages
      */
     Fuzz(FuzzedCluster cluster, long seed, int connections, Consumer<String> events) {
         this.cluster = cluster;
@@ -29,15 +29,15 @@ final class Fuzz {
         this.events = events;
     }
 
-    /** A part of the cluster ended by itself. */
+    /** Records the unexpected exit of a node as a violation. */
     void ended(String line) {
         tally.violation(line);
     }
 
     /**
-     * Sends bursts with rising numbers, until so many requests were sent.
+     * Sends consecutively numbered bursts until at least {@code requests} requests have been sent.
      *
-     * @param first the number of the first
+     * @param first the number of the first burst
      */
     FuzzReport run(long first, long requests) {
         List<Integer> ports = cluster.ports();
@@ -84,9 +84,9 @@ final class Fuzz {
             Received received = FuzzConnection.send(burst, port);
             tally.add(burst, received, AnswerRules.complaints(burst, received));
         } catch (IOException refused) {
-            tally.violation("no connection for burst " + burst.number() + ": " + refused);
+            tally.violation("cannot connect for burst " + burst.number() + ": " + refused);
         } catch (RuntimeException mistake) {
-            tally.violation("burst " + burst.number() + " could not be judged: " + mistake);
+            tally.violation("cannot validate burst " + burst.number() + ": " + mistake);
         }
     }
 }

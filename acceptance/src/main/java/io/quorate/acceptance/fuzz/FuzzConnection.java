@@ -7,24 +7,24 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 
-/** Sends bursts, each over a connection of its own. */
+/** Sends each burst over a new connection. */
 final class FuzzConnection {
-    /** A comparison that another one overtakes is answered after 20 s. */
+    /** A replica comparison ({@code /pull}) that is superseded by another responds only after 20 s. */
     private static final int ANSWER_MILLIS = 30_000;
 
     private static final int SILENCE_MILLIS = 40;
 
-    /** A watch that would go on for good is left after so long. */
+    /** An unbounded watch is abandoned after this time. */
     private static final long WATCHED_NANOS = 2_000_000_000L;
 
     private static final int BUFFER_BYTES = 16_384;
 
     private FuzzConnection() {}
 
-    /** @throws IOException when no connection can be made */
+    /** @throws IOException if the connection cannot be established */
     static Received send(Burst burst, int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            // Ends with a reset, so that the port is free again at once.
+            // Close with a reset to avoid TIME_WAIT.
             socket.setSoLinger(true, 0);
             socket.setTcpNoDelay(true);
             Thread reader = null;
@@ -44,16 +44,16 @@ final class FuzzConnection {
         }
     }
 
-    /** A server that has answered and closed takes no more. */
+    /** Ignores write errors, because the server may respond and close before it has read everything. */
     private static void write(Socket socket, byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException closed) {
-            // What was answered before tells why.
+            // The response received so far gives the reason.
         }
     }
 
-    /** Reads until the server closes, or says nothing for as long as that ending waits; whether it closed. */
+    /** Reads until the server closes the connection or the read times out. Returns whether the server closed it. */
     private static boolean read(Socket socket, Burst burst, ByteArrayOutputStream received) {
         byte[] buffer = new byte[BUFFER_BYTES];
         long startedNanos = System.nanoTime();

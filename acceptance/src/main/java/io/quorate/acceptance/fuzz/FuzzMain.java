@@ -20,12 +20,11 @@ import picocli.CommandLine.Spec;
         name = "quorate fuzz",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts a cluster, sends it random requests, and checks that it answers and goes on as it should.",
-            "Exit codes: 0 nothing is wrong, 1 it could not run, 2 the command line is wrong, 3 something was"
-                    + " found."
+            "Starts a cluster, sends it random HTTP requests, and verifies the responses and the stored" + " data.",
+            "Exit codes: 0 no violations, 1 could not run, 2 usage error, 3 violations found."
         })
 public final class FuzzMain implements Callable<Integer> {
-    /** Something was not as it has to be. */
+    /** The exit code of a run that found violations. */
     static final int VIOLATION = 3;
 
     @Spec
@@ -35,37 +34,42 @@ public final class FuzzMain implements Callable<Integer> {
             names = "--requests",
             paramLabel = "N",
             defaultValue = "100000",
-            description = "The least number of requests. Default: 100000.")
+            description = "The minimum number of requests. Default: 100000.")
     private long requests;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides what is sent. Default: a new one each time.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "The random seed, which determines the requests. Default: random.")
     private @Nullable Long seed;
 
     @Option(
             names = "--burst",
             paramLabel = "N",
-            description = "Sends only what one connection of such a run sent; the report names the connection.")
+            description = "Replays only this burst (the requests of one connection). The report gives the burst number"
+                    + " of each violation.")
     private @Nullable Long burst;
 
     @Option(
             names = "--connections",
             paramLabel = "N",
             defaultValue = "64",
-            description = "Connections that are open at the same time, 1 to 1000. Default: 64.")
+            description = "The number of concurrent connections, 1 to 1000. Default: 64.")
     private int connections;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "quorate-data/fuzz",
-            description = "The cluster's folder; an earlier run's is emptied. Default: ./quorate-data/fuzz.")
+            description = "The cluster directory. Data of an earlier run is deleted. Default: ./quorate-data/fuzz.")
     private Path data = Path.of("");
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "19000",
-            description = "HTTP port of the controller; workers at +1 …, peers 1000 above. Default: 19000.")
+            description = "The HTTP port of the controller. Workers use the following ports; peer ports are 1000"
+                    + " higher. Default: 19000.")
     private int port;
 
     @Mixin
@@ -73,7 +77,7 @@ public final class FuzzMain implements Callable<Integer> {
 
     private final boolean alone;
 
-    /** @param alone whether the process is there for this run, so that its log may go into the cluster's folder */
+    /** @param alone whether this run owns the JVM and may redirect its log to the cluster directory */
     FuzzMain(boolean alone) {
         this.alone = alone;
     }
@@ -93,7 +97,7 @@ public final class FuzzMain implements Callable<Integer> {
     public Integer call() {
         if (requests < 1 || connections < 1 || connections > 1_000) {
             throw new ParameterException(
-                    spec.commandLine(), "--requests is at least 1, --connections is from 1 to 1000.");
+                    spec.commandLine(), "--requests must be at least 1, and --connections between 1 and 1000.");
         }
         Path folder = data.toAbsolutePath().normalize();
         if (alone) {

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a run found.
+ * The result of a fuzz run.
  *
- * @param requests by kind
- * @param answers by status
- * @param violationCount of all, of which the first are shown
+ * @param requests request counts by kind
+ * @param answers response counts by status
+ * @param violationCount the total, of which {@code violations} lists only the first
  */
 record FuzzReport(
         long seed,
@@ -21,19 +21,17 @@ record FuzzReport(
         Map<Integer, Long> answers,
         long violationCount,
         List<String> violations) {
-    /** Whether nothing is wrong. */
     boolean isClean() {
         return violationCount == 0;
     }
 
-    /** The report as text. */
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("seed %d: %d requests over %d connections in %.0f s".formatted(seed, sent, connections, seconds));
         lines.add("requests  " + counts(requests));
         lines.add("answers   " + counts(answers));
         violations.forEach(violation -> lines.add("VIOLATION: " + violation));
-        lines.add(isClean() ? "Nothing is wrong." : "Violations: " + violationCount + ".");
+        lines.add(isClean() ? "No violations found." : "Violations: " + violationCount + ".");
         return String.join(System.lineSeparator(), lines);
     }
 

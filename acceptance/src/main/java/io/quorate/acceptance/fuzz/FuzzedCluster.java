@@ -29,12 +29,12 @@ final class FuzzedCluster implements AutoCloseable {
     private final int port;
 
     /**
-     * Starts one that is ready on return.
+     * Starts the cluster and waits until it is ready.
      *
-     * @param folder emptied before, if a cluster was in it
-     * @param port of the controller; the workers' follow
-     * @param ended hears of a part that ended by itself
-     * @throws IllegalStateException when it cannot start
+     * @param folder emptied first if it contains an earlier cluster
+     * @param port the controller's port; the workers use the following ports
+     * @param ended called when a node exits unexpectedly
+     * @throws IllegalStateException if the cluster cannot start
      */
     FuzzedCluster(Path folder, int port, Consumer<String> ended) {
         this.port = port;
@@ -61,12 +61,12 @@ final class FuzzedCluster implements AutoCloseable {
         return new RunningCluster.Events() {
             @Override
             public void nodeExited(String id, String line) {
-                ended.accept(id + " has ended: " + line);
+                ended.accept(id + " exited unexpectedly: " + line);
             }
 
             @Override
             public void changed(String line) {
-                // Nobody asks for a change.
+                // The fuzzer never changes the set of nodes.
             }
         };
     }

@@ -8,16 +8,19 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes a JSON document somewhere. */
+/** Applies random mutations to a JSON document. */
 final class JsonMutation {
     private static final JsonMapper MAPPER = new JsonMapper();
-    /** A worker of this cluster could be made up otherwise, and would be one until it is found to be silent. */
+    /**
+     * Always set to a foreign cluster ID. Otherwise a request could register a phantom worker, which would stay until
+     * it timed out.
+     */
     private static final String CLUSTER = "cluster";
 
     private static final String ANOTHER_CLUSTER = "11111111-1111-4111-8111-111111111111";
     private static final String MARK = "\"replaced here\"";
     private static final int DEEP = 600;
-    /** None of the numbers is one that a setting of the cluster can have. */
+    /** None of these numbers is a valid value of a cluster setting. */
     private static final List<String> VALUES = List.of(
             "null",
             "true",
@@ -43,7 +46,7 @@ final class JsonMutation {
 
     private JsonMutation() {}
 
-    /** The document's text with one to three changes. */
+    /** Returns the document as text, with one to three mutations. */
     static String of(JsonNode document, Dice dice) {
         JsonNode changed = document.deepCopy();
         if (changed instanceof ObjectNode object && object.has(CLUSTER)) {

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Keys that are written before, and have to be there with their values afterwards, on every worker. */
+/** Canary keys, written before fuzzing. Afterwards every worker must still return their values. */
 final class KeptKeys {
     private static final int KEYS = 200;
     private static final Duration CALM_LIMIT = Duration.ofSeconds(60);
@@ -18,7 +18,7 @@ final class KeptKeys {
     private final List<Integer> workers;
     private final Consumer<String> violations;
 
-    /** @param violations hears of what is wrong */
+    /** @param violations receives each violation */
     KeptKeys(Client client, int controller, List<Integer> workers, Consumer<String> violations) {
         this.client = client;
         this.controller = controller;
@@ -32,33 +32,33 @@ final class KeptKeys {
             int worker = workers.get(i % workers.size());
             Client.Reply reply = client.send(worker, "PUT", "/kv/" + key(i), value);
             if (!reply.isSuccess()) {
-                violations.accept("a write of " + key(i) + " was answered " + reply);
+                violations.accept("the write of " + key(i) + " failed with " + reply);
             }
         }
     }
 
-    /** Reads every key from every worker and compares it. */
+    /** Verifies the value of every key on every worker. */
     void check(String generation) {
         for (int i = 0; i < KEYS; i++) {
             for (int worker : workers) {
                 Client.Reply reply = client.get(worker, "/kv/" + key(i));
                 String found = reply.isSuccess() ? reply.json().path("value").asString("") : "";
                 if (!found.equals(value(generation, i))) {
-                    violations.accept("the worker on port " + worker + " has not the value of " + key(i)
-                            + " but answers " + reply);
+                    violations.accept(
+                            "the worker on port " + worker + " returned a wrong value for " + key(i) + ": " + reply);
                 }
             }
         }
     }
 
-    /** Takes back what requests may have set, and waits until all replicas are there. */
+    /** Resets the settings that fuzzed requests may have changed, and waits until the cluster is healthy. */
     void calm() {
         String settings = "{\"replicas\":3,\"writeQuorum\":2}";
         await(
-                "the settings are taken",
+                "the settings are accepted",
                 () -> client.send(controller, "POST", "/admin/settings", settings)
                         .isSuccess());
-        await("every partition is whole", () -> {
+        await("every partition is healthy", () -> {
             Client.Reply reply = client.get(controller, "/partitions");
             return reply.isSuccess()
                     && List.of("underReplicated", "leaderless", "moving").stream()
@@ -74,7 +74,7 @@ final class KeptKeys {
         long end = System.nanoTime() + CALM_LIMIT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                violations.accept("it did not come to pass within " + CALM_LIMIT.toSeconds() + " s that " + what);
+                violations.accept("timed out after " + CALM_LIMIT.toSeconds() + " s waiting until " + what);
                 return;
             }
             LockSupport.parkNanos(POLL_NANOS);

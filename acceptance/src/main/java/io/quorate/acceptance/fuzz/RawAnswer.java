@@ -9,16 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One answer as it came.
+ * An HTTP response as received.
  *
  * @param head the status line and the headers
- * @param headers by name, of which the case does not matter
- * @param body empty to HEAD; every character is a byte
+ * @param headers by case-insensitive name
+ * @param body one character per byte (Latin-1); empty for HEAD
  */
 record RawAnswer(int status, String head, Map<String, String> headers, String body) {
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([1-5]\\d\\d)( [^\r\n]*)?");
     private static final String BEGINNING = "HTTP/1.";
-    /** A watch is the only answer whose length is not known at its beginning. */
+    /** A watch is the only response whose length is not known in advance. */
     private static final Pattern WATCH = Pattern.compile("text/event-stream|application/x-ndjson");
 
     private static final Pattern GOES_ON = Pattern.compile(
@@ -29,23 +29,26 @@ record RawAnswer(int status, String head, Map<String, String> headers, String bo
     private static final String END_OF_HEAD = "\r\n\r\n";
 
     /**
-     * What came on a connection, taken apart.
+     * The parsed bytes of a connection.
      *
-     * @param answers whole ones
-     * @param rest what is left: nothing, the beginning of an answer that was cut off, or what is no answer
+     * @param answers the complete responses
+     * @param rest the remainder: empty, a truncated response, or garbage
      */
     record Stream(List<RawAnswer> answers, String rest) {
         boolean isCutOff() {
             return rest.isEmpty() || rest.startsWith(BEGINNING) || BEGINNING.startsWith(rest);
         }
 
-        /** Whether it ends in an answer that goes on for as long as somebody listens. */
+        /** Whether the remainder is an open watch stream. */
         boolean goesOn() {
             return GOES_ON.matcher(rest).lookingAt();
         }
     }
 
-    /** Who sent HEAD is not known here: a body is there unless the next answer begins in its place. */
+    /**
+     * The request methods are unknown here, so a response is assumed to have a body unless the next response follows
+     * its headers.
+     */
     static Stream parse(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         List<RawAnswer> answers = new ArrayList<>();
@@ -89,7 +92,7 @@ record RawAnswer(int status, String head, Map<String, String> headers, String bo
         return headers;
     }
 
-    /** To a client of HTTP/1.0 its end is that of the connection. */
+    /** For an HTTP/1.0 client, a watch stream ends when the connection closes. */
     private static boolean isWithoutLength(Map<String, String> headers) {
         return !isChunked(headers)
                 && WATCH.matcher(headers.getOrDefault("Content-Type", "")).matches();
@@ -99,7 +102,7 @@ record RawAnswer(int status, String head, Map<String, String> headers, String bo
         return headers.getOrDefault("Transfer-Encoding", "").equalsIgnoreCase("chunked");
     }
 
-    /** How far the chunks go that begin there, the last one included. */
+    /** Returns the length of the chunked body that starts at {@code from}, including the last chunk. */
     private static int chunkedLength(String text, int from) {
         int at = from;
         Matcher chunk = CHUNK.matcher(text);
@@ -121,7 +124,7 @@ record RawAnswer(int status, String head, Map<String, String> headers, String bo
         return length.matches("\\d{1,9}") ? Integer.parseInt(length) : -1;
     }
 
-    /** Whether the server closes the connection after it. */
+    /** Whether the response has {@code Connection: close}. */
     boolean closes() {
         return headers.getOrDefault("Connection", "").equalsIgnoreCase("close");
     }

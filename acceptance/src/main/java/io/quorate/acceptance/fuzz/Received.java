@@ -1,9 +1,9 @@
 package io.quorate.acceptance.fuzz;
 
 /**
- * What was received on a connection.
+ * The bytes received on a connection.
  *
- * @param closed whether the server ended it
+ * @param closed whether the server closed it
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Received(byte[] bytes, boolean closed) {}

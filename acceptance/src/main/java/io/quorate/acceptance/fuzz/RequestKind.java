@@ -2,23 +2,23 @@ package io.quorate.acceptance.fuzz;
 
 import java.util.Locale;
 
-/** The ways in which requests are strange. */
+/** The fuzzing strategies. */
 enum RequestKind {
-    /** Methods, paths, parameters, headers and bodies of the interface, put together at random. */
+    /** Random combinations of the API's methods, paths, parameters, headers and bodies. */
     MIXED,
-    /** Those, with bytes changed, added or left out anywhere. */
+    /** Like {@link #MIXED}, with random bytes changed, inserted or deleted. */
     DAMAGED,
-    /** Those, and the connection is reset in the middle of them. */
+    /** Like {@link #MIXED}, but the connection is reset in the middle of a request. */
     CUT,
-    /** The path or the query is changed: percent coding, NUL, dots, slashes. */
+    /** A mutated path or query: percent-encoding, NUL, dots, slashes. */
     CODED,
-    /** The JSON body of an operation is changed. */
+    /** A mutated JSON body. */
     JSON,
-    /** Chunks that are not as HTTP wants them. */
+    /** Malformed chunked encoding. */
     CHUNKED,
-    /** Lengths that are huge, negative, given twice, or not those of the body. */
+    /** A Content-Length that is huge, negative, duplicated or wrong. */
     LENGTHS,
-    /** Lines, headers and bodies beyond the limits. */
+    /** Request lines, headers and bodies that exceed the limits. */
     OVERSIZE;
 
     String written() {

@@ -2,7 +2,7 @@ package io.quorate.acceptance.fuzz;
 
 import java.nio.charset.StandardCharsets;
 
-/** One request in the making; every character is a byte. */
+/** Builds the text of one request, with one character per byte (Latin-1). */
 final class RequestText {
     private final StringBuilder head = new StringBuilder();
     private String body = "";
@@ -17,7 +17,7 @@ final class RequestText {
         return this;
     }
 
-    /** Adds some of the known headers. */
+    /** Adds up to three random headers. */
     RequestText headers(Dice dice) {
         for (int i = dice.below(4); i > 0; i--) {
             header(dice.any(Vocabulary.HEADERS));
@@ -25,13 +25,13 @@ final class RequestText {
         return this;
     }
 
-    /** Adds a body with its length. */
+    /** Sets the body and its Content-Length. */
     RequestText body(String latin1) {
         body = latin1;
         return header("Content-Length: " + latin1.length());
     }
 
-    /** A body whose length other headers tell, or nobody. */
+    /** Sets the body without adding a Content-Length. */
     RequestText unmeasured(String latin1) {
         body = latin1;
         return this;

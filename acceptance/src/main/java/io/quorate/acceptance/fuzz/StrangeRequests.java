@@ -2,9 +2,9 @@ package io.quorate.acceptance.fuzz;
 
 import java.util.List;
 
-/** Requests that are not as HTTP or this server wants them. */
+/** Generates requests that violate HTTP or the server's limits. */
 final class StrangeRequests {
-    /** Targets that belong to no path. */
+    /** Request targets that match no route. */
     static final List<String> TARGETS = List.of(
             "//",
             "*",
@@ -97,7 +97,7 @@ final class StrangeRequests {
 
     private StrangeRequests() {}
 
-    /** The line with something strange in its target. */
+    /** Returns the request line with unusual characters inserted into its target. */
     static String coded(String line, Dice dice) {
         StringBuilder coded = new StringBuilder(line);
         int target = line.indexOf(' ') + 1;
@@ -132,7 +132,7 @@ final class StrangeRequests {
             case 2 -> new RequestText(line).header("X-Long: " + "h".repeat(HEADER_BYTES));
             case 3 -> new RequestText(line).header("X: y\r\n".repeat(HEADER_BYTES / 4) + "X: y");
             case 4 -> new RequestText(line).header("h".repeat(HEADER_BYTES) + ": x");
-            // A long body takes long to send, and longer on a machine with few cores.
+            // Large bodies are rare because they are slow to send.
             default ->
                 dice.onceIn(10)
                         ? new RequestText("PUT /kv/fuzz").body("v".repeat(BODY_BYTES + dice.below(2)))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts what was sent and what came; thread-safe. */
+/** Counts requests, responses and violations. Thread-safe. */
 final class Tally {
     private static final int SHOWN = 20;
     private static final int SHOWN_CHARS = 4_000;
@@ -18,7 +18,7 @@ final class Tally {
     private long connections;
     private long violationCount;
 
-    /** @param complaints of all that was received */
+    /** @param complaints the violations in the received bytes */
     synchronized void add(Burst burst, Received received, List<String> complaints) {
         connections++;
         sent += burst.requests();

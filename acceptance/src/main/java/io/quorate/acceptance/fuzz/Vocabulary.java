@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What requests are made of: that which the documents at {@code /openapi.json} describe, and what no document has.
+ * The building blocks of requests: the operations in {@code /openapi.json}, plus unusual methods, keys, headers and
+ * bodies.
  *
- * @param operations all of them
- * @param bodies the examples of JSON bodies
+ * @param bodies the example JSON bodies of the operations
  */
 record Vocabulary(List<Operation> operations, List<JsonNode> bodies) {
     static final List<String> METHODS = List.of(
@@ -127,13 +127,13 @@ record Vocabulary(List<Operation> operations, List<JsonNode> bodies) {
                     + "{\"op\":\"put\",\"key\":\"{fuzz}:a\",\"value\":1},{\"op\":\"get\",\"key\":\"{fuzz}:a\",\"ifMatch\":\"*\"}]}");
 
     /**
-     * A method of a path.
+     * An OpenAPI operation.
      *
-     * @param parameters of its query, each with its example, if it has one
+     * @param parameters its query parameters, as {@code name=example}
      */
     record Operation(String method, String path, List<String> parameters) {}
 
-    /** @param documents of all roles */
+    /** @param documents the OpenAPI documents of all roles */
     static Vocabulary of(List<JsonNode> documents) {
         List<Operation> operations = new ArrayList<>();
         for (JsonNode document : documents) {
@@ -176,16 +176,16 @@ record Vocabulary(List<Operation> operations, List<JsonNode> bodies) {
                         .filter(example -> !example.isMissingNode()));
     }
 
-    /** The method and the target of a request of the interface. */
+    /** Returns the method and target of a random API request. */
     String line(Dice dice) {
         Operation operation = operation(dice);
         String method = dice.onceIn(5) ? dice.any(METHODS) : operation.method();
         List<String> query = new ArrayList<>();
         for (String parameter : operation.parameters()) {
             String name = parameter.substring(0, parameter.indexOf('='));
-            // What a confirmed deletion takes away is also what is looked for at the end.
+            // A confirmed range delete would remove the canary keys.
             boolean mayTakeAway = name.equals("confirm") && method.equals("DELETE");
-            // A watch without a duration goes on for good.
+            // A watch without a duration never ends.
             if (name.equals(DURATION)) {
                 query.add(DURATION + "=1ms");
             } else if (!mayTakeAway && !dice.onceIn(3)) {
@@ -202,7 +202,10 @@ record Vocabulary(List<Operation> operations, List<JsonNode> bodies) {
         return method + " " + path + (query.isEmpty() ? "" : "?" + String.join("&", query));
     }
 
-    /** Half of them are about one key. A comparison of all replicas is much work and always the same, so it is rare. */
+    /**
+     * Picks a single-key operation half of the time. {@code /pull} is expensive and does not vary, so it is picked
+     * rarely.
+     */
     private Operation operation(Dice dice) {
         boolean aboutKey = dice.onceIn(2);
         boolean pulls = dice.onceIn(50);

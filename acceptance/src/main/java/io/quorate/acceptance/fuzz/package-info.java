@@ -1,4 +1,4 @@
-/** Requests made at random against a cluster, and what has to hold of the answers. */
+/** The HTTP fuzzer: random requests against a cluster, and the invariants of the responses. */
 @NullMarked
 package io.quorate.acceptance.fuzz;
 

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How the backup of a run did.
+ * The backup results of a run.
  *
- * @param lag the age of the newest restorable moment, sampled while clients wrote
- * @param restorablePercent of the time in which clients wrote
- * @param gapsMillis between the spans that can be restored
- * @param restored the times of the moments that were restored
- * @param keysChecked in all restores together, absent ones included
+ * @param lag the age of the newest restore point, sampled while clients were writing
+ * @param restorablePercent the share of the write period that can be restored
+ * @param gapsMillis the gaps between restorable time ranges
+ * @param restored the times of the restore points that were tested
+ * @param keysChecked the total over all restores, including absent keys
  */
 record BackupReport(
         Percentiles lag, long restorablePercent, List<Long> gapsMillis, List<String> restored, long keysChecked) {
@@ -25,6 +25,6 @@ record BackupReport(
                                 lag.maxMillis(),
                                 restorablePercent,
                                 gaps.isEmpty() ? "none" : gaps),
-                "restores: %d, which are in the history as %d reads".formatted(restored.size(), keysChecked));
+                "restores: %d, added to the history as %d reads".formatted(restored.size(), keysChecked));
     }
 }

@@ -3,11 +3,7 @@ package io.quorate.acceptance.torture;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * Times in milliseconds: how long partitions were not available, or how far a backup was behind.
- *
- * @param samples how many times were taken
- */
+/** Percentiles of partition unavailability or backup lag, in milliseconds. */
 record Percentiles(int samples, long p50Millis, long p99Millis, long maxMillis) {
     static Percentiles of(Collection<Long> millis) {
         List<Long> sorted = millis.stream().sorted().toList();
@@ -16,7 +12,7 @@ record Percentiles(int samples, long p50Millis, long p99Millis, long maxMillis) 
                 : new Percentiles(sorted.size(), at(sorted, 50), at(sorted, 99), sorted.getLast());
     }
 
-    /** The smallest one that at least so many percent do not exceed. */
+    /** Returns the percentile by the nearest-rank method. */
     private static long at(List<Long> sorted, int percent) {
         return sorted.get((sorted.size() * percent + 99) / 100 - 1);
     }

@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a run found.
+ * The result of a torture run.
  *
- * @param command runs the same again
- * @param network how the processes were connected
- * @param longestPauseMillis how long the machine gave this process no time; faults of the machine are not the cluster's
- * @param operations how many calls of each kind ended how
- * @param notMade the kinds of faults that this machine did not allow, and why
- * @param backup present if the cluster backed itself up
+ * @param command the command that repeats the run
+ * @param network how the nodes were connected
+ * @param longestPauseMillis the longest scheduling stall of this process, which shows an overloaded machine
+ * @param operations operation counts by type and outcome
+ * @param notMade the fault types that this machine does not support, with the reasons
+ * @param backup present if the run included a backup
  * @param verdict whether the history is linearizable
- * @param data the cluster's folder with the logs
- * @param history the file with every call
+ * @param data the cluster directory, which contains the logs
+ * @param history the history file
  */
 record Report(
         long seed,
@@ -37,12 +37,11 @@ record Report(
         String history) {
     private static final long NOTABLE_PAUSE_MILLIS = 500;
 
-    /** Whether nothing is wrong. */
     boolean isClean() {
         return violations.isEmpty();
     }
 
-    /** How long partitions were not available, by the kind of fault. */
+    /** Returns the unavailability of partitions by fault type. */
     Map<String, Percentiles> unavailability() {
         Map<String, List<Long>> samples = strikes.stream()
                 .collect(Collectors.groupingBy(
@@ -59,7 +58,7 @@ record Report(
         return strikes.stream().collect(Collectors.groupingBy(StrikeReport::kind, TreeMap::new, Collectors.counting()));
     }
 
-    /** The report as the members of a JSON object. */
+    /** Returns the members of {@code report.json}. */
     Map<String, Object> json() {
         Map<String, Object> json = new java.util.LinkedHashMap<>();
         json.put("seed", seed);
@@ -80,16 +79,15 @@ record Report(
         return json;
     }
 
-    /** The report as text. */
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("seed " + seed + ", network: " + network);
         operations.forEach((call, endings) -> lines.add("%-10s %s".formatted(call, counts(endings))));
         lines.addAll(unavailabilityLines());
-        notMade.forEach((kind, why) -> lines.add("not made: " + kind + ", because " + why));
+        notMade.forEach((kind, why) -> lines.add("skipped fault " + kind + ": " + why));
         if (longestPauseMillis > NOTABLE_PAUSE_MILLIS) {
-            lines.add("the machine itself stood still for up to " + longestPauseMillis
-                    + " ms: it has too little CPU for this");
+            lines.add(
+                    "the machine stalled for up to " + longestPauseMillis + " ms: it has too little CPU for this test");
         }
         backup.ifPresent(made -> lines.addAll(made.lines()));
         lines.add("history: %d calls, %d keys, %d not linearizable, %d undecided"
@@ -99,10 +97,10 @@ record Report(
                         verdict.violations().size(),
                         verdict.undecided().size()));
         violations.forEach(violation -> lines.add("VIOLATION: " + violation));
-        lines.add(isClean() ? "Nothing is wrong." : "Violations: " + violations.size() + ".");
+        lines.add(isClean() ? "No violations found." : "Violations: " + violations.size() + ".");
         lines.add("history " + history + ", logs " + data + "/<id>/log.txt");
         if (!isClean()) {
-            lines.add("The same again: " + command);
+            lines.add("To reproduce: " + command);
         }
         return String.join(System.lineSeparator(), lines);
     }

@@ -31,12 +31,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The backup of a run: started before the clients, watched during the faults, and restored afterwards. */
+/** The backup of a run: started before the clients, monitored during the faults, and restored afterwards. */
 final class RunBackup {
     private static final int COPY_SECONDS = 30;
     private static final long SAMPLE_MILLIS = 300;
 
-    /** There are no marks without an active controller and all leaders, and faults take up most of a run. */
+    /** A restore point needs an active controller and all leaders, and faults take up most of a run. */
     private static final int LEAST_RESTORABLE_PERCENT = 50;
 
     private final RunPlan plan;
@@ -45,7 +45,10 @@ final class RunBackup {
     private final Violations findings;
     private final Queue<Long> lagsMillis = new ConcurrentLinkedQueue<>();
 
-    /** Marks go by the wall clock, the history by the monotonic one. The wall clock was read between these two. */
+    /**
+     * Restore points use the wall clock and the history uses the monotonic clock. These two readings bracket {@code
+     * origin}.
+     */
     private final long beforeOriginNanos = System.nanoTime();
 
     private final Instant origin = Instant.now();
@@ -63,14 +66,14 @@ final class RunBackup {
         this.findings = findings;
     }
 
-    /** Returns once there is a moment to restore. */
+    /** Starts the backup and waits for its first restore point. */
     void start() {
         Map<String, Object> wanted = Map.of("target", target, "everySeconds", COPY_SECONDS);
         if (!ControllerView.await(Storm.HEALTHY_LIMIT, () -> view.startBackup(wanted)) || !reachesNow()) {
-            throw new IllegalStateException("The backup does not start; the logs are in " + plan.folder() + ".");
+            throw new IllegalStateException("The backup did not start. See the logs in " + plan.folder() + ".");
         }
         fromMillis = System.currentTimeMillis();
-        // On two threads, so that samples go on while no controller answers.
+        // Two threads, so that sampling continues while no controller responds.
         repeat(this::look);
         repeat(() -> lagsMillis.add(Duration.between(newest, Instant.now()).toMillis()));
     }
@@ -93,16 +96,17 @@ final class RunBackup {
         return ControllerView.await(Storm.HEALTHY_LIMIT, () -> look().isAfter(now));
     }
 
-    /** The clients have ended; returns once the backup has what they wrote. */
+    /** Waits until the backup covers all writes. Call it after the clients have stopped. */
     void catchUp() {
         over = true;
         toMillis = System.currentTimeMillis();
         if (!reachesNow()) {
-            findings.violation("the backup does not catch up after the last fault: it ends at " + newest);
+            findings.violation(
+                    "the backup did not catch up after the last fault: its newest restore point is " + newest);
         }
     }
 
-    /** Restores random moments, each into a new cluster, and adds what those serve to the history. */
+    /** Restores random restore points, each into a new cluster, and adds the restored keys to the history as reads. */
     BackupReport restore(Journal journal, List<String> keys, Consumer<String> events) {
         LogSetup.select("text", "error");
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
@@ -135,7 +139,7 @@ final class RunBackup {
         return new BackupReport(Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked);
     }
 
-    /** Of evenly spaced times in which clients wrote, those that lie in a span. */
+    /** Samples the write period evenly and returns the times that can be restored. */
     private List<Instant> restorableTimes(List<RestorePoints.Span> spans) {
         List<Instant> times = new ArrayList<>();
         for (long millis = fromMillis; millis <= toMillis; millis += SAMPLE_MILLIS) {

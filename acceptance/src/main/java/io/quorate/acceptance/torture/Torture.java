@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One run: a cluster is started, used and struck, healed and looked at. */
+/** One torture run: starts a cluster, injects faults under client load, heals the cluster and verifies the history. */
 final class Torture {
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
@@ -43,14 +43,14 @@ final class Torture {
     private final Consumer<String> events;
     private final Violations findings;
 
-    /** @param events hears what happens, one line each */
+    /** @param events receives one line per event */
     Torture(RunPlan plan, Consumer<String> events) {
         this.plan = plan;
         this.events = events;
         this.findings = new Violations(events);
     }
 
-    /** Runs it to its end; whatever it made outside its folder is gone then, or when this process ends. */
+    /** Runs the test. Everything it creates outside its directory is removed on return, or when the JVM exits. */
     Report run() {
         Leftovers.remove(plan.folder());
         TortureStage stage = new TortureStage(plan, findings::violation);
@@ -102,7 +102,7 @@ final class Torture {
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
             finish(stage, view, new FinalCheck(kv, journal, cluster, view, findings), workload.allKeys());
-            kv.unforeseen().forEach((answer, times) -> findings.violation(times + " times the answer " + answer));
+            kv.unforeseen().forEach((answer, times) -> findings.violation(times + " unexpected responses: " + answer));
             stage.close();
             restores = backup.map(made -> made.restore(journal, workload.allKeys(), events));
         }
@@ -127,7 +127,7 @@ final class Torture {
         String missing = view.awaitHealthy(START_LIMIT);
         if (!missing.isEmpty()) {
             throw new IllegalStateException("The cluster is not ready after " + START_LIMIT.toSeconds() + " s ("
-                    + missing + "); its logs are in " + plan.folder() + ".");
+                    + missing + "). See the logs in " + plan.folder() + ".");
         }
     }
 
@@ -135,7 +135,8 @@ final class Torture {
         stage.heal();
         String missing = view.awaitHealthy(Storm.HEALTHY_LIMIT);
         if (!missing.isEmpty()) {
-            findings.violation("not whole " + Storm.HEALTHY_LIMIT.toSeconds() + " s after the end: " + missing);
+            findings.violation("the cluster is not healthy " + Storm.HEALTHY_LIMIT.toSeconds()
+                    + " s after the last fault: " + missing);
         }
         check.run(keys, plan.clients() + plan.partitions());
     }
@@ -147,7 +148,7 @@ final class Torture {
         return new Report(
                 plan.seed(),
                 command(),
-                stage.network().canCut() ? "namespaces of their own" : "the loopback address",
+                stage.network().canCut() ? "network namespaces" : "loopback",
                 machine.longestPauseMillis(),
                 journal.tally(),
                 storm.strikes(),

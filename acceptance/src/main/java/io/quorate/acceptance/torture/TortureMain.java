@@ -29,12 +29,12 @@ import picocli.CommandLine.Spec;
         name = "quorate torture",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts a cluster of processes, uses it, injects faults, and checks that it keeps its promises.",
-            "Exit codes: 0 nothing is wrong, 1 it could not run, 2 the command line is wrong, 3 a promise was"
-                    + " broken."
+            "Starts a multi-process cluster, injects faults under load, and checks linearizability,"
+                    + " durability and recovery.",
+            "Exit codes: 0 no violations, 1 could not run, 2 usage error, 3 violations found."
         })
 public final class TortureMain implements Callable<Integer> {
-    /** A promise was broken. */
+    /** The exit code of a run that found violations. */
     public static final int VIOLATION = 3;
 
     private static final int CONTROLLERS = 3;
@@ -54,48 +54,50 @@ public final class TortureMain implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Decides which faults strike which processes, and when. Default: a new one each time.")
+            description =
+                    "The random seed, which determines the faults, their targets and their timing. Default: random.")
     private @Nullable Long seed;
 
     @Option(
             names = "--clients",
             paramLabel = "C",
             defaultValue = "24",
-            description = "How many clients, 1 to 500. Default: 24.")
+            description = "The number of clients, 1 to 500. Default: 24.")
     private int clients;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "quorate-data/torture",
-            description = "The cluster's folder; an earlier run's is emptied. Default: ./quorate-data/torture.")
+            description = "The cluster directory. Data of an earlier run is deleted. Default: ./quorate-data/torture.")
     private Path data = Path.of("");
 
     @Option(
             names = "--faults",
             paramLabel = "KIND,…",
             split = ",",
-            description = "Which faults strike: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
-                    + " old-disk, restart, cut, fill-disk, and with --backup target-away. Default: all.")
+            description = "The faults to inject: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
+                    + " old-disk, restart, cut, fill-disk, and (with --backup) target-away. Default: all.")
     private List<String> faults = new ArrayList<>();
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
             description =
-                    "The file for the history of all calls, one JSON object per line. Default: DIR/history.jsonl.")
+                    "The file for the operation history, one JSON object per line. Default:" + " DIR/history.jsonl.")
     private @Nullable Path history;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "18000",
-            description = "HTTP port of the first controller; workers at +1 …, peers 1000 above. Default: 18000.")
+            description = "The HTTP port of the first controller. Workers use the following ports; peer ports are 1000"
+                    + " higher. Default: 18000.")
     private int port;
 
     @Option(
             names = "--secure",
-            description = "Clients sign in by TLS, while the cluster is moved from open to secure and back.")
+            description = "Clients authenticate over TLS while the security mode is switched on and off.")
     private boolean secure;
 
     @Option(
@@ -103,14 +105,14 @@ public final class TortureMain implements Callable<Integer> {
             paramLabel = "N",
             arity = "0..1",
             fallbackValue = "20",
-            description =
-                    "The cluster backs itself up, and N random moments are restored and checked. N is 20 if left out.")
+            description = "Runs a continuous backup, then restores and verifies N random restore points. N"
+                    + " defaults to 20.")
     private int restores;
 
     @Option(
             names = "--check",
             paramLabel = "FILE",
-            description = "Runs nothing, but checks whether this history is linearizable.")
+            description = "Only checks whether the history in FILE is linearizable.")
     private @Nullable Path check;
 
     @Mixin
@@ -156,11 +158,12 @@ public final class TortureMain implements Callable<Integer> {
 
     private RunPlan plan() {
         if (minutes < 0 || minutes > 24 * 60 || clients < 1 || clients > 500) {
-            throw new ParameterException(spec.commandLine(), "--minutes is at most a day, --clients is from 1 to 500.");
+            throw new ParameterException(
+                    spec.commandLine(), "--minutes must be between 0 and 1440, and --clients between 1 and 500.");
         }
         if (restores < 0 || (restores == 0 && faults.contains(StrikeKind.TARGET_AWAY.written()))) {
             throw new ParameterException(
-                    spec.commandLine(), "--backup takes a positive number, and the fault target-away needs it.");
+                    spec.commandLine(), "--backup must be positive, and the fault target-away requires it.");
         }
         Long wanted = seed;
         Path file = history;
@@ -190,7 +193,7 @@ public final class TortureMain implements Callable<Integer> {
                 .map(text -> StrikeKind.named(text)
                         .orElseThrow(() -> new ParameterException(
                                 spec.commandLine(),
-                                "There is no fault '" + text + "': known are "
+                                "Unknown fault '" + text + "'. Valid faults: "
                                         + Arrays.stream(StrikeKind.values())
                                                 .map(StrikeKind::written)
                                                 .collect(Collectors.joining(", "))

@@ -1,10 +1,10 @@
 /**
- * Faults against a cluster of real processes, and whether it keeps its promises.
+ * The torture test: fault injection against a cluster of real processes.
  *
- * <p>{@link io.quorate.acceptance.torture.Torture#run} starts a cluster, lets clients use it while faults strike, heals it
- * and looks at what is left. The rooms, each of which uses only those before it: {@code machine} (network, small disk and
- * what earlier runs left behind), {@code cluster} (the processes and what their controllers say), {@code client} (calls
- * and whether their answers are right) and {@code strike} (the faults).
+ * <p>{@link io.quorate.acceptance.torture.Torture#run} starts a cluster, injects faults under client load, heals the
+ * cluster and verifies the result. Each subpackage depends only on those before it: {@code machine} (network, small
+ * disk, cleanup), {@code cluster} (processes and their status), {@code client} (operations and history checks) and
+ * {@code fault} (fault injection).
  */
 @NullMarked
 package io.quorate.acceptance.torture;

@@ -27,6 +27,6 @@ class FuzzIT {
 
         reporter.publishEntry("fuzz", printed.toString());
         assertThat(exitCode).as(printed.toString()).isZero();
-        assertThat(printed.toString()).contains("Nothing is wrong.");
+        assertThat(printed.toString()).contains("No violations found.");
     }
 }

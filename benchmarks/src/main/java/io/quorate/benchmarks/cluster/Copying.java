@@ -8,17 +8,16 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * What it took to copy data while clients wrote.
+ * The measurement of a data transfer under write load.
  *
- * @param mebibytes of keys and values that were copied
- * @param seconds that it took
- * @param calm the clients before
- * @param meanwhile the clients in these seconds
+ * @param mebibytes the size of the copied keys and values
+ * @param calm the client results before the transfer
+ * @param meanwhile the client results during the transfer
  */
 public record Copying(double mebibytes, double seconds, LoadResult calm, LoadResult meanwhile) {
     private static final double MEGA_PER_MEBI = 1.048576;
 
-    /** Does the work, and has the clients write until it is done. */
+    /** Runs the transfer and keeps the clients writing until it completes. */
     static Copying measure(double mebibytes, LoadResult calm, Function<Span, LoadResult> clients, Runnable work) {
         long beginNanos = System.nanoTime();
         CompletableFuture<Double> seconds = CompletableFuture.supplyAsync(() -> {
@@ -29,11 +28,11 @@ public record Copying(double mebibytes, double seconds, LoadResult calm, LoadRes
         try {
             return new Copying(mebibytes, seconds.join(), calm, meanwhile);
         } catch (CompletionException e) {
-            throw new IllegalStateException("Not everything was copied: " + e.getCause(), e);
+            throw new IllegalStateException("The data transfer failed: " + e.getCause(), e);
         }
     }
 
-    /** Ends a load when something is done. */
+    /** Stops a load when the future completes. */
     private record Until(CompletableFuture<?> done) implements Span {
         @Override
         public void begins() {}
@@ -47,21 +46,20 @@ public record Copying(double mebibytes, double seconds, LoadResult calm, LoadRes
         }
     }
 
-    /** The speed in MB, which are millions of bytes. */
+    /** Returns the throughput in MB/s (decimal megabytes). */
     public double megabytesPerSecond() {
         return mebibytes * MEGA_PER_MEBI / seconds;
     }
 
-    /** How many times as long the 99th percentile of the writes was as in calm. */
+    /** Returns the p99 write latency during the transfer, relative to the baseline. */
     public double slowdown() {
         return meanwhile.latency().p99() / calm.latency().p99();
     }
 
-    /** The result in one line. */
     public String text() {
         return String.format(
                 Locale.ROOT,
-                "%.0f MiB copied in %.1f s; 99 %% of writes within %.1f ms, in calm %.1f ms",
+                "%.0f MiB copied in %.1f s; p99 write latency %.1f ms, baseline %.1f ms",
                 mebibytes,
                 seconds,
                 meanwhile.latency().p99() / 1_000,

@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * How a cluster is with so many keys.
+ * The measurements of a cluster with a given number of keys.
  *
- * @param fillSeconds until all were written
- * @param memoryBytes of all processes, after the reads
- * @param diskBytes of all replicas and logs
- * @param outage without other load
- * @param startSeconds of the whole cluster, until it served every key
+ * @param fillSeconds the time to write all keys
+ * @param memoryBytes the memory of all processes after the reads
+ * @param diskBytes the size of all replicas and logs
+ * @param outage a failover without other load
+ * @param startSeconds the time from a full restart until every key is served
  */
 public record KeysFigures(
         int keys,
@@ -25,11 +25,10 @@ public record KeysFigures(
         double startSeconds) {
     private static final double MEBI = 1 << 20;
 
-    /** A table in Markdown. */
+    /** Formats the results as a Markdown table. */
     public static String table(List<KeysFigures> all) {
-        return "| keys | filled in | writes/s | p99 | reads/s | p99 | memory | disk | no write after `kill -9` of a leader"
-                + " | that worker in sync again | cluster starts in |\n"
-                + "|---|---|---|---|---|---|---|---|---|---|---|\n"
+        return "| Keys | Fill time | Writes/s | Write p99 | Reads/s | Read p99 | Memory | Disk | Failover time"
+                + " | Catch-up time | Restart time |\n|---|---|---|---|---|---|---|---|---|---|---|\n"
                 + all.stream().map(KeysFigures::row).collect(Collectors.joining("\n"));
     }
 

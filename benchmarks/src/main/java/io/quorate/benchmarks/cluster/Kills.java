@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Kills workers that lead, one at a time, and starts them again. */
+/** Kills and restarts partition leaders, one at a time. */
 final class Kills {
     private static final Duration WRITABLE_LIMIT = Duration.ofSeconds(60);
     private static final Duration WHOLE_LIMIT = Duration.ofMinutes(10);
 
-    /** A probe that has never been answered would count its own first connections. */
+    /** The probe must succeed once before the kill, so that its connection setup is not measured. */
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(30);
 
     private final QuorateStore cluster;
@@ -28,9 +28,9 @@ final class Kills {
     }
 
     /**
-     * Kills the leader of the partition as {@code kill -9} does; everything is whole before, and again on return.
+     * Kills the partition's leader with SIGKILL and restarts it. The cluster is healthy before and on return.
      *
-     * @param partition any number: they are counted round and round
+     * @param partition taken modulo the number of partitions
      */
     Outage strike(int partition) {
         ClusterStatus before = awaitWhole();
@@ -45,12 +45,12 @@ final class Kills {
         }
         long startedNanos = System.nanoTime();
         start(victim);
-        view.await("whole", WHOLE_LIMIT, now -> now.isHealthy(cluster.workers()) && starts(now, victim) > starts);
+        view.await("healthy", WHOLE_LIMIT, now -> now.isHealthy(cluster.workers()) && starts(now, victim) > starts);
         return new Outage(struck, victim, unwritable.toNanos() / 1e6, (System.nanoTime() - startedNanos) / 1e6);
     }
 
     private ClusterStatus awaitWhole() {
-        return view.await("whole", WHOLE_LIMIT, now -> now.isHealthy(cluster.workers()));
+        return view.await("healthy", WHOLE_LIMIT, now -> now.isHealthy(cluster.workers()));
     }
 
     private static long starts(ClusterStatus standing, String worker) {
@@ -65,12 +65,12 @@ final class Kills {
     }
 
     private void kill(String worker) {
-        // By the process itself: a command that does it would take part of the time that is measured.
+        // Signal the process directly: running a command would add to the measured time.
         folder.node(worker)
                 .liveProcess()
                 .map(NodeProcess::pid)
                 .flatMap(ProcessHandle::of)
-                .orElseThrow(() -> new IllegalStateException(worker + " does not run."))
+                .orElseThrow(() -> new IllegalStateException(worker + " is not running."))
                 .destroyForcibly();
     }
 

@@ -16,7 +16,7 @@ import io.quorate.cli.cluster.ClusterDirectory;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Stops one of four workers and does not start it again, so that its replicas have to be made anew on the others. */
+/** Measures re-replication after one of four workers is stopped permanently. */
 public final class LostForGood {
     private static final int WORKERS = 4;
     private static final int LEFT = WORKERS - 1;
@@ -26,7 +26,7 @@ public final class LostForGood {
     private static final Load WRITES = Load.parse("put:64");
     private static final Timing CALM = new Timing(Duration.ofSeconds(10), Duration.ofSeconds(10), 0);
 
-    /** The controller gives a worker up when it was silent for HEARTBEAT_TIMEOUT. */
+    /** The controller declares a worker down after HEARTBEAT_TIMEOUT. */
     private static final Duration GIVEN_UP_LIMIT = Duration.ofMinutes(1);
 
     private static final Duration HEALED_LIMIT = Duration.ofMinutes(20);
@@ -34,28 +34,28 @@ public final class LostForGood {
     private LostForGood() {}
 
     /**
-     * Starts a cluster, fills it with all keys of the workspace, and watches it without one of its workers.
+     * Starts and fills a cluster, stops a worker, and measures the re-replication.
      *
-     * @param events is told what comes next
+     * @param events receives progress messages
      */
     public static Copying watch(Workspace workspace, Consumer<String> events) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
                 ClusterProbe view = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
             cluster.generator(Subject.QUORATE).fill();
-            ClusterStatus before = view.await("whole", HEALED_LIMIT, now -> now.isHealthy(WORKERS));
-            events.accept("Measuring writes in calm…");
+            ClusterStatus before = view.await("healthy", HEALED_LIMIT, now -> now.isHealthy(WORKERS));
+            events.accept("Measuring baseline writes…");
             Generator clients = cluster.throughFirst(LEFT);
             LoadResult calm = clients.run(WRITES, CALM, Span.UNHEARD);
-            events.accept("Stopping " + LOST + " for good, and waiting until it is given up…");
+            events.accept("Stopping " + LOST + " and waiting until it is declared down…");
             stop(cluster);
             view.await("without " + LOST, GIVEN_UP_LIMIT, LostForGood::isGivenUp);
-            events.accept("Its replicas are made anew…");
+            events.accept("Re-replicating…");
             Copying copying = Copying.measure(
                     copiedMebibytes(workspace, before, LOST),
                     calm,
                     span -> clients.run(WRITES, new Timing(Duration.ZERO, HEALED_LIMIT, 0), span),
-                    () -> view.await("whole again", HEALED_LIMIT, now -> now.isHealthy(LEFT)));
+                    () -> view.await("healthy again", HEALED_LIMIT, now -> now.isHealthy(LEFT)));
             LostWorkers.check(clients);
             return copying;
         }
@@ -73,14 +73,14 @@ public final class LostForGood {
         return now.worker(LOST).filter(worker -> worker.status().equals("down")).isPresent();
     }
 
-    /** The worker's share of all keys with their values. */
+    /** Returns the size of the worker's share of the data. */
     static double copiedMebibytes(Workspace workspace, ClusterStatus before, String worker) {
         double share =
                 before.worker(worker).map(ClusterStatus.Worker::holds).orElse(0) / (double) before.partitionCount();
         return share * mebibytes(workspace);
     }
 
-    /** All keys with their values. */
+    /** Returns the total size of all keys and values. */
     static double mebibytes(Workspace workspace) {
         return (double) workspace.keys()
                 * (Content.KEY_BYTES + workspace.content().valueBytes())

@@ -12,21 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Kills workers again and again under load. */
+/** Measures failover by repeatedly killing leaders under load. */
 public final class LostWorkers {
     private static final int WORKERS = 3;
     private static final Load WRITES = Load.parse("put:64");
 
-    /** Shares no divisor with the number of partitions, so that each gets its turn. */
+    /** Coprime with the number of partitions, so that every partition is visited. */
     private static final int STEP = 11;
 
     private LostWorkers() {}
 
     /**
-     * Starts a cluster, and kills the leaders of so many partitions, one after the other.
+     * Starts a cluster and kills the leaders of {@code kills} partitions, one after another.
      *
-     * @param heard is told of each
-     * @throws LostWriteException when an acknowledged write is not there afterwards
+     * @param heard receives each measurement
+     * @throws LostWriteException if an acknowledged write is missing afterwards
      */
     public static List<Outage> kill(Workspace workspace, int kills, Consumer<Outage> heard) {
         List<Outage> outages = new ArrayList<>();
@@ -47,7 +47,7 @@ public final class LostWorkers {
         return outages;
     }
 
-    /** Reads back what was acknowledged. */
+    /** Verifies the acknowledged writes. */
     static void check(Generator clients) {
         Findings findings = clients.readBack();
         if (findings.lost() > 0) {

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Fills a cluster with all keys of a workspace, puts load on it, and has it lose a worker and start anew. */
+/** Measures throughput, resource use, failover and restart of a cluster filled with the workspace's keys. */
 public final class ManyKeys {
     private static final int WORKERS = 3;
     private static final Load FILL = Load.parse("put:64x16");
@@ -31,10 +31,8 @@ public final class ManyKeys {
     private ManyKeys() {}
 
     /**
-     * Does all of it, one after the other.
-     *
-     * @param events is told what has been measured
-     * @param flags further ones of {@code quorate up}
+     * @param events receives progress messages
+     * @param flags additional flags for {@code quorate up}
      */
     public static KeysFigures measure(Workspace workspace, Consumer<String> events, String... flags) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES, flags);
@@ -53,7 +51,7 @@ public final class ManyKeys {
             events.accept(outage.text());
             cluster.restart();
             double startSeconds = cluster.startTime().toMillis() / 1e3;
-            events.accept("all of it started again in %.1f s".formatted(startSeconds));
+            events.accept("cluster restarted in %.1f s".formatted(startSeconds));
             LostWorkers.check(cluster.generator(Subject.QUORATE));
             return new KeysFigures(
                     workspace.keys(), fillSeconds, writes, reads, memoryBytes, diskBytes, outage, startSeconds);
@@ -66,7 +64,7 @@ public final class ManyKeys {
         return result;
     }
 
-    /** The sizes of all files; those that are removed meanwhile do not count. */
+    /** Returns the total size of all files, ignoring any that are deleted concurrently. */
     private static long diskBytes(Path folder) {
         AtomicLong sum = new AtomicLong();
         try {

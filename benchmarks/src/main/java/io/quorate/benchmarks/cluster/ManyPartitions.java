@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What partitions cost that nobody asks for anything.
+ * The cost of idle partitions.
  *
- * @param startSeconds of a new cluster, until it served every key
- * @param idle what its processes take afterwards
+ * @param startSeconds the time until a new cluster serves every key
+ * @param idle the CPU use afterwards
  */
 public record ManyPartitions(int partitions, double startSeconds, Idle idle) {
     private static final int WORKERS = 3;
@@ -25,9 +25,9 @@ public record ManyPartitions(int partitions, double startSeconds, Idle idle) {
     private static final double MAX_IDLE_PERCENT = 5;
 
     /**
-     * Starts a cluster with so many, and leaves it alone.
+     * Starts a cluster with this many partitions and measures it while idle.
      *
-     * @param flags further ones of {@code quorate up}
+     * @param flags additional flags for {@code quorate up}
      */
     public static ManyPartitions measure(Workspace workspace, int partitions, String... flags) {
         String[] all = Stream.concat(Stream.of("--partitions=" + partitions), Stream.of(flags))
@@ -38,21 +38,19 @@ public record ManyPartitions(int partitions, double startSeconds, Idle idle) {
         }
     }
 
-    /** The result in one line. */
     public String text() {
         return "%,d partitions: ready after %.1f s; %s".formatted(partitions, startSeconds, idle.text());
     }
 
-    /** The share of one core that all processes take together, including the one that looks after the others. */
+    /** Returns the CPU use of all processes, including the supervisor, in percent of one core. */
     private double idlePercent() {
         return idle.parts().stream().mapToDouble(Idle.Part::percentOfCore).sum();
     }
 
-    /** What is wanted of them, however many they are. */
     public List<Goal> goals() {
         String what = "%,d partitions: ".formatted(partitions);
         return List.of(
-                Goal.atMost(what + "start until ready", startSeconds, "%.1f s", MAX_START_SECONDS),
-                Goal.atMost(what + "CPU of the idle cluster", idlePercent(), "%.2f %% of a core", MAX_IDLE_PERCENT));
+                Goal.atMost(what + "startup time", startSeconds, "%.1f s", MAX_START_SECONDS),
+                Goal.atMost(what + "idle CPU use", idlePercent(), "%.2f %% of a core", MAX_IDLE_PERCENT));
     }
 }

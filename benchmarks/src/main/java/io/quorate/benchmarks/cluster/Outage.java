@@ -1,16 +1,15 @@
 package io.quorate.benchmarks.cluster;
 
 /**
- * What the loss of a leader did.
+ * The measurement of one failover.
  *
- * @param partition one that it led
- * @param unwritableMillis from the loss until a write that was sent after it was acknowledged
- * @param syncMillis from the start of its new process until every partition had all its replicas again
+ * @param partition a partition that the killed worker led
+ * @param unwritableMillis the time from the kill until a write sent after it was acknowledged
+ * @param syncMillis the time from the worker's restart until every partition was fully replicated
  */
 public record Outage(int partition, String worker, double unwritableMillis, double syncMillis) {
-    /** The result in one line. */
     public String text() {
-        return "partition %d without %s: writable again after %.0f ms; started again, in sync after %.1f s"
+        return "partition %d, leader %s killed: writable after %.0f ms; in sync %.1f s after the restart"
                 .formatted(partition, worker, unwritableMillis, syncMillis / 1_000);
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.cluster;
 import io.quorate.benchmarks.report.Goal;
 import java.util.List;
 
-/** What is wanted of a cluster that loses workers. */
+/** The summary rows of {@code bench recovery}. */
 public final class RecoveryGoals {
     private static final double MAX_MEDIAN_SECONDS = 1;
     private static final double MAX_SECONDS = 2;
@@ -13,7 +13,7 @@ public final class RecoveryGoals {
     private RecoveryGoals() {}
 
     /**
-     * The goals for leaders that were killed.
+     * Summarizes the failovers.
      *
      * @param outages at least one
      */
@@ -23,22 +23,22 @@ public final class RecoveryGoals {
                 .sorted()
                 .toArray();
         double median = seconds[(seconds.length - 1) / 2];
-        String what = "no write after `kill -9` of the leader, %s of " + seconds.length;
+        String what = "Failover time after `kill -9` of the leader, %s of " + seconds.length;
         return List.of(
                 Goal.atMost(what.formatted("median"), median, "%.2f s", MAX_MEDIAN_SECONDS),
                 Goal.atMost(what.formatted("longest"), seconds[seconds.length - 1], "%.2f s", MAX_SECONDS));
     }
 
-    /** The goals for a worker that did not come back. */
+    /** Summarizes a re-replication. */
     public static List<Goal> of(Copying copying) {
         return List.of(
                 Goal.atLeast(
-                        "%.0f MiB of lost replicas made anew".formatted(copying.mebibytes()),
+                        "Re-replication of %.0f MiB".formatted(copying.mebibytes()),
                         copying.megabytesPerSecond(),
                         "%.0f MB/s",
                         MIN_MEGABYTES_PER_SECOND),
                 Goal.atMost(
-                        "99th percentile of 64 writing clients meanwhile, against calm",
+                        "p99 write latency during re-replication, relative to the baseline",
                         copying.slowdown(),
                         "%.1f times",
                         MAX_SLOWDOWN));

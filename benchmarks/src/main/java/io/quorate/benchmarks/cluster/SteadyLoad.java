@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Clients that go on when a worker is lost: all of them then connect anew to those that are left. */
+/** A background load that survives the loss of a worker by reconnecting to the remaining ones. */
 final class SteadyLoad implements Span, AutoCloseable {
     private static final Timing LONG = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
     private static final int MAX_TIMES = 10_000;
@@ -22,7 +22,7 @@ final class SteadyLoad implements Span, AutoCloseable {
     private volatile boolean anew;
     private volatile boolean ended;
 
-    /** Begins at once, on a thread of its own; until it is closed nobody else may put load on the cluster. */
+    /** Starts the load on its own thread. No other load may run on the cluster until it is closed. */
     SteadyLoad(QuorateStore cluster, Load load) {
         this.cluster = cluster;
         this.load = load;
@@ -56,7 +56,7 @@ final class SteadyLoad implements Span, AutoCloseable {
         return anew || ended;
     }
 
-    /** Ends the load; everything is answered on return. */
+    /** Stops the load and waits for all responses. */
     @Override
     public void close() {
         ended = true;
@@ -65,7 +65,7 @@ final class SteadyLoad implements Span, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("The clients have ended: " + e.getCause(), e);
+            throw new IllegalStateException("The load generator failed: " + e.getCause(), e);
         }
     }
 }

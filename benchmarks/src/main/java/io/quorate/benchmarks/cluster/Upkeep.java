@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Does the chores of an operator on four filled workers, while clients write. */
+/** Measures backup, drain and restore on a cluster of four workers. */
 public final class Upkeep {
     private static final int WORKERS = 4;
     private static final String DRAINED = "w" + WORKERS;
@@ -39,17 +39,17 @@ public final class Upkeep {
     }
 
     /**
-     * Starts a cluster, fills it with all keys of the workspace, and measures one chore after the other.
+     * Starts and fills a cluster, then measures a backup and a drain under write load.
      *
-     * @param perSecond writes of all clients together; 0 for as many as the cluster takes
-     * @param events is told what comes next, and what was measured
+     * @param perSecond the total write rate; 0 for unlimited
+     * @param events receives progress messages
      */
     public static List<Goal> measure(Workspace workspace, double perSecond, Consumer<String> events) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
                 ClusterProbe view = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
             cluster.generator(Subject.QUORATE).fill();
-            ClusterStatus before = view.await("whole", LIMIT, now -> now.isHealthy(WORKERS));
+            ClusterStatus before = view.await("healthy", LIMIT, now -> now.isHealthy(WORKERS));
             Upkeep upkeep = new Upkeep(cluster.throughFirst(WORKERS - 1), perSecond, events);
             upkeep.chore(
                     "backup",
@@ -68,16 +68,16 @@ public final class Upkeep {
         }
     }
 
-    /** Backs all keys of the workspace up, and measures their restore into a new cluster. */
+    /** Backs up the workspace's keys and measures their restore into a new cluster. */
     public static Goal restore(Workspace workspace, Consumer<String> events) {
-        events.accept("Backing %,d keys up…".formatted(workspace.keys()));
+        events.accept("Backing up %,d keys…".formatted(workspace.keys()));
         QuorateStore lost = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
         try (lost) {
             lost.generator(Subject.QUORATE).fill(FILL);
             lost.run(LIMIT, "backup", "start", target(workspace));
             lost.run(LIMIT, "backup", "stop");
         }
-        events.accept("Restoring them…");
+        events.accept("Restoring…");
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES)) {
             long beginNanos = System.nanoTime();
             cluster.run(LIMIT, "restore", target(workspace));
@@ -93,7 +93,7 @@ public final class Upkeep {
     }
 
     private void chore(String name, double mebibytes, Runnable work) {
-        events.accept("Measuring writes without a " + name + ", then with it…");
+        events.accept("Measuring writes before and during the " + name + "…");
         LoadResult calm = clients.run(WRITES, new Timing(CALM, CALM, perSecond), Span.UNHEARD);
         events.accept(calm.text());
         Copying copying = Copying.measure(
@@ -105,7 +105,7 @@ public final class Upkeep {
                 "%.0f MB/s",
                 MIN_MEGABYTES_PER_SECOND));
         goals.add(Goal.atMost(
-                "99th percentile of writes during the " + name + ", against calm",
+                "p99 write latency during the " + name + ", relative to the baseline",
                 copying.slowdown(),
                 "%.2f times",
                 MAX_SLOWDOWN));

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a key of one partition every few milliseconds, and does not wait for one answer before it sends the next: a write
- * that hangs hides no later one that is acknowledged. Thread-safe.
+ * Writes to one partition every few milliseconds without waiting for responses, so that a hanging write does not hide a
+ * later successful one. Thread-safe.
  */
 final class WriteProbe implements AutoCloseable {
     private static final long STEP_MILLIS = 10;
@@ -36,12 +36,12 @@ final class WriteProbe implements AutoCloseable {
     private volatile @Nullable Wanted wanted;
     private volatile boolean ended;
 
-    /** Who waits for a write that was sent at that time or later. */
+    /** A pending wait for the acknowledgement of a write sent at or after {@code sinceNanos}. */
     private record Wanted(long sinceNanos, CompletableFuture<Long> acknowledgedNanos) {}
 
     /**
-     * @param workers HTTP addresses of those that are asked in turn
-     * @param partitions how many the cluster has
+     * @param workers the HTTP addresses, used round-robin
+     * @param partitions the number of partitions in the cluster
      */
     WriteProbe(List<String> workers, int partition, int partitions) {
         String key = key(partition, partitions);
@@ -82,10 +82,10 @@ final class WriteProbe implements AutoCloseable {
     }
 
     /**
-     * Waits for the first acknowledgement of a write that was sent at that time or later.
+     * Waits for the first acknowledgement of a write sent at or after {@code sinceNanos}.
      *
-     * @return how long after that time it came
-     * @throws IllegalStateException when there is none by then
+     * @return the time from {@code sinceNanos} to the acknowledgement
+     * @throws IllegalStateException on timeout
      */
     Duration acknowledgedAfter(long sinceNanos, Duration limit) {
         Wanted waiting = new Wanted(sinceNanos, new CompletableFuture<>());

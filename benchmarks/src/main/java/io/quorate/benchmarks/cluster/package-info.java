@@ -1,4 +1,4 @@
-/** What a cluster does when a worker is lost, and how it carries many keys and partitions. */
+/** Benchmarks of failover, re-replication, maintenance, and scaling in keys and partitions. */
 @NullMarked
 package io.quorate.benchmarks.cluster;
 

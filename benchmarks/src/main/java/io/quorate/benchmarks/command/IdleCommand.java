@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate bench idle}: what a cluster takes that has nothing to do. */
+/** {@code quorate bench idle}: the CPU use of an idle cluster. */
 @Command(
         name = "idle",
         mixinStandardHelpOptions = true,
@@ -29,21 +29,21 @@ public final class IdleCommand implements Callable<Integer> {
             names = "--workers",
             paramLabel = "N",
             defaultValue = "4",
-            description = "How many workers, 1 to 18. Default: 4.")
+            description = "The number of workers, 1 to 18. Default: 4.")
     private int workers;
 
     @Option(
             names = "--quiet",
             paramLabel = "S",
             defaultValue = "60",
-            description = "Seconds before the measurement. Default: 60.")
+            description = "Seconds to wait before measuring. Default: 60.")
     private int quiet;
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
             defaultValue = "60",
-            description = "Seconds that are measured. Default: 60.")
+            description = "Seconds to measure. Default: 60.")
     private int seconds;
 
     @Override

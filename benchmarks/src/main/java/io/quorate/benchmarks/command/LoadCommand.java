@@ -26,12 +26,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate bench load}: load on a store that runs already. */
+/** {@code quorate bench load}: generates load on a running store. */
 @Command(
         name = "load",
         mixinStandardHelpOptions = true,
         description = {
-            "Fills a running store with keys, puts load on it, and checks that every acknowledged write is" + " there.",
+            "Fills a running store with keys, generates load, and verifies that no acknowledged write" + " was lost.",
             "The keys are key-000000000000 and so on; their values are overwritten."
         })
 public final class LoadCommand implements Callable<Integer> {
@@ -63,15 +63,15 @@ public final class LoadCommand implements Callable<Integer> {
             names = "--at",
             paramLabel = "HOST:PORT,…",
             split = ",",
-            description = "The addresses of the store, which connections take in turn. For 'client', HTTP ports.")
+            description = "The addresses of the store, used round-robin. With '--protocol client', give HTTP ports.")
     private List<String> at = new ArrayList<>();
 
     @Option(
             names = "--leaders-of",
             paramLabel = "URL",
-            description =
-                    "A controller of Quorate, instead of --at: each connection goes to the leader of its keys. The"
-                            + " Redis port of a worker has to be 1000 below its HTTP port, as it is by default.")
+            description = "The URL of a Quorate controller, instead of --at. Each connection goes directly to"
+                    + " the leader of its keys. Each worker's Redis port must be 1000 below its HTTP port"
+                    + " (the default).")
     private @Nullable String leadersOf;
 
     @Option(
@@ -79,40 +79,43 @@ public final class LoadCommand implements Callable<Integer> {
             paramLabel = "KIND:CONNECTIONSxDEPTH",
             split = ",",
             required = true,
-            description =
-                    "The loads, one after another: put, get, ycsb-a to ycsb-f, each with its number of connections"
-                            + " and of requests in flight on each.")
+            description = "The workloads to run in order: put, get, or ycsb-a to ycsb-f, each with its number"
+                    + " of connections and pipeline depth.")
     private List<String> loads = new ArrayList<>();
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
             defaultValue = "10",
-            description = "Seconds that are measured. Default: 10.")
+            description = "Seconds to measure. Default: 10.")
     private double seconds;
 
-    @Option(
-            names = "--warm-up",
-            paramLabel = "S",
-            defaultValue = "5",
-            description = "Seconds of warm-up before. Default: 5.")
+    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "5", description = "Seconds of warm-up. Default: 5.")
     private double warmUp;
 
-    @Option(names = "--keys", paramLabel = "N", defaultValue = "100000", description = "Default: 100000.")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "The number of keys. Default: 100000.")
     private int keys;
 
-    @Option(names = "--value-bytes", paramLabel = "N", defaultValue = "100", description = "Default: 100.")
+    @Option(
+            names = "--value-bytes",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "The size of each value. Default: 100.")
     private int valueBytes;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Requests per second, sent at fixed times whatever the store does; latencies count from these"
-                    + " times. Default: each connection sends its next request when it has an answer.")
+            description = "Requests per second in an open loop; latency is measured from each request's scheduled"
+                    + " time. Default: a closed loop, in which each response triggers the next request.")
     private double rate;
 
-    @Option(names = "--no-wait", description = "Lets Redis answer a write before a replica has it.")
+    @Option(names = "--no-wait", description = "Lets Redis acknowledge a write before a replica has it.")
     private boolean noWait;
 
     @Option(names = "--no-fill", description = "Uses the keys of an earlier run.")
@@ -144,16 +147,17 @@ public final class LoadCommand implements Callable<Integer> {
 
     private List<Load> loads() {
         if (keys < 1 || keys > MAX_KEYS || valueBytes < Content.STAMP_BYTES || valueBytes > MAX_VALUE_BYTES) {
-            throw wrong("--keys is from 1 to %d, --value-bytes from %d to %d."
+            throw wrong("--keys must be between 1 and %d, and --value-bytes between %d and %d."
                     .formatted(MAX_KEYS, Content.STAMP_BYTES, MAX_VALUE_BYTES));
         }
         if (!(seconds > 0 && seconds <= 86_400 && warmUp >= 0 && warmUp <= 3_600 && rate >= 0)) {
-            throw wrong("--seconds is at most a day, --warm-up at most an hour, --rate is not negative.");
+            throw wrong("--seconds must be positive and at most 86400, --warm-up between 0 and 3600, and --rate at"
+                    + " least 0.");
         }
         List<Load> wanted = parsed();
         boolean isRedis = target == Target.redis || (target == Target.quorate && protocol == Protocol.redis);
         if (isRedis && wanted.stream().anyMatch(load -> load.kind() == Kind.YCSB_E)) {
-            throw wrong("The Redis protocol has no keys in order: ycsb-e needs --protocol http or client.");
+            throw wrong("The Redis protocol has no range scans: ycsb-e requires --protocol http or client.");
         }
         return wanted;
     }
@@ -185,14 +189,14 @@ public final class LoadCommand implements Callable<Integer> {
             return Spread.any(addresses());
         }
         if (target != Target.quorate) {
-            throw wrong("--leaders-of is for Quorate alone.");
+            throw wrong("--leaders-of requires --target quorate.");
         }
         return LeaderMap.spread(controller, protocol.portOffset(), keys);
     }
 
     private List<InetSocketAddress> addresses() {
         if (at.isEmpty()) {
-            throw wrong("Say where it is: --at HOST:PORT, or --leaders-of http://HOST:PORT.");
+            throw wrong("Specify the store with --at HOST:PORT or --leaders-of http://HOST:PORT.");
         }
         return at.stream().map(this::address).toList();
     }
@@ -200,7 +204,7 @@ public final class LoadCommand implements Callable<Integer> {
     private InetSocketAddress address(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-            throw wrong("'" + text + "' is no HOST:PORT.");
+            throw wrong("Invalid address '" + text + "': expected HOST:PORT.");
         }
         return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)) & 0xFFFF);
     }

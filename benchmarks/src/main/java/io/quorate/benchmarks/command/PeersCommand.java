@@ -35,13 +35,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate bench peers}: Quorate beside etcd and Redis. */
+/** {@code quorate bench peers}: compares Quorate with etcd and Redis. */
 @Command(
         name = "peers",
         mixinStandardHelpOptions = true,
         description = {
             "Starts Quorate, etcd and Redis, puts the same load on each in turn, and reports the ratios.",
-            "This takes a quarter of an hour, and the machine must do nothing else meanwhile."
+            "This takes about 15 minutes and needs an otherwise idle machine."
         })
 public final class PeersCommand implements Callable<Integer> {
     @Spec
@@ -53,53 +53,60 @@ public final class PeersCommand implements Callable<Integer> {
     @Mixin
     private WorkFolder work = new WorkFolder();
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Default: 3.")
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
     private int rounds;
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
             defaultValue = "7",
-            description = "Seconds that each load is measured in each round. Default: 7.")
+            description = "Seconds to measure each workload in each round. Default: 7.")
     private int seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
             defaultValue = "60",
-            description = "Seconds for which Quorate is written to right after its start, before the first round."
-                    + " Default: 60.")
+            description = "Seconds of writes to Quorate between its startup and the first round. Default: 60.")
     private int warmUp;
 
-    @Option(names = "--keys", paramLabel = "N", defaultValue = "100000", description = "Default: 100000.")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "The number of keys. Default: 100000.")
     private int keys;
 
-    @Option(names = "--value-bytes", paramLabel = "N", defaultValue = "100", description = "Default: 100.")
+    @Option(
+            names = "--value-bytes",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "The size of each value. Default: 100.")
     private int valueBytes;
 
     @Option(
             names = "--only",
             paramLabel = "NAME,…",
             split = ",",
-            description = "Some of ${COMPLETION-CANDIDATES}. Default: all.")
+            description = "The configurations to measure, from ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<Subject> only = EnumSet.allOf(Subject.class);
 
     @Option(
             names = "--load",
             paramLabel = "LOAD,…",
             split = ",",
-            description = "Some of put:64, put:512, get:64. Default: all.")
+            description = "The workloads to run, from put:64, put:512, get:64. Default: all.")
     private List<String> loads = new ArrayList<>();
 
     @Option(
             names = "--report",
             paramLabel = "FILE",
-            description = "A Markdown page to write the figures to. Default: prints them.")
+            description = "A Markdown file to write the results to. Default: standard output.")
     private @Nullable Path page;
 
     @Override
     public Integer call() {
-        // Those of processes apart: idle neighbours take some CPU and much memory.
+        // Multi-process clusters run separately, because idle stores still use CPU and memory.
         Map<Boolean, List<Series>> series = series().stream()
                 .collect(Collectors.partitioningBy(one -> one.subject().store().isOfProcesses()));
         int slices = Math.ceilDiv(warmUp, FirstMinute.SLICE_SECONDS);
@@ -126,8 +133,8 @@ public final class PeersCommand implements Callable<Integer> {
         if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 10_000 || valueBytes < Content.STAMP_BYTES) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--rounds, --seconds and --warm-up are at least 1, --keys at least 10000, --value-bytes at least "
-                            + Content.STAMP_BYTES + ".");
+                    "--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
+                            + " --value-bytes at least " + Content.STAMP_BYTES + ".");
         }
         List<Series> series = Claim.series(one -> only.contains(one.subject())
                 && (loads.isEmpty() || loads.contains(one.load().toString())));
@@ -177,7 +184,7 @@ public final class PeersCommand implements Callable<Integer> {
             output.event("report", report.text());
         } else {
             new ReportFile(wanted).write(report);
-            output.event("report", "The figures are in " + wanted + ".");
+            output.event("report", "Wrote the results to " + wanted + ".");
         }
     }
 }

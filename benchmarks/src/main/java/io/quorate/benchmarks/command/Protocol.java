@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.command;
 
-/** How Quorate is asked, as it is named on the command line. */
+/** The values of {@code --protocol}. */
 enum Protocol {
     redis,
     http,
     client;
 
-    /** From a worker's HTTP port to that of this protocol. */
+    /** Returns the offset from a worker's HTTP port to its port for this protocol. */
     int portOffset() {
         return this == redis ? -1_000 : 0;
     }

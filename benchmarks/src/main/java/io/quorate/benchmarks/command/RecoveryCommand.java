@@ -19,15 +19,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate bench recovery}: what clients notice when a worker is lost. */
+/** {@code quorate bench recovery}: failover time and re-replication speed. */
 @Command(
         name = "recovery",
         mixinStandardHelpOptions = true,
         description = {
-            "Kills workers of a cluster under writes, and reports how long the partitions that they led"
-                    + " accept no writes.",
-            "Then stops a worker for good, and reports how quickly its replicas are copied elsewhere and what"
-                    + " clients notice."
+            "Kills leaders under write load and reports the failover time.",
+            "Then stops a worker permanently and reports the re-replication speed and its effect on" + " write latency."
         })
 public final class RecoveryCommand implements Callable<Integer> {
     private static final int KEYS = 100_000;
@@ -49,22 +47,23 @@ public final class RecoveryCommand implements Callable<Integer> {
             names = "--kills",
             paramLabel = "N",
             defaultValue = "20",
-            description = "How many leaders are killed, one after another; 0 for none. Default: 20.")
+            description = "The number of leaders to kill, one after another; 0 skips this step. Default: 20.")
     private int kills;
 
     @Option(
             names = "--fill-mib",
             paramLabel = "N",
             defaultValue = "1024",
-            description = "MiB of values, each with three copies on four workers, before a worker is lost; 0 skips this"
-                    + " part. Default: 1024.")
+            description = "MiB of values to write (three replicas on four workers) before a worker is stopped; 0 skips"
+                    + " this step. Default: 1024.")
     private int fillMebi;
 
     @Override
     public Integer call() {
         if (kills < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
             throw new ParameterException(
-                    spec.commandLine(), "--kills is at least 0, --fill-mib 0 to " + MAX_FILL_MEBI + ".");
+                    spec.commandLine(),
+                    "--kills must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI + ".");
         }
         List<Goal> goals = new ArrayList<>();
         if (kills > 0) {

@@ -19,14 +19,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate bench size}: how a cluster carries many keys and many partitions. */
+/** {@code quorate bench size}: scaling with the number of keys and partitions. */
 @Command(
         name = "size",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts clusters of three workers with few and with many keys, and reports their speed, the"
-                    + " resources they use, and how quickly they restart.",
-            "Then starts clusters with few and with many partitions, and leaves them idle."
+            "Reports throughput, resource use and restart time of three-worker clusters with different"
+                    + " numbers of keys.",
+            "Then reports startup time and idle CPU use with different numbers of partitions."
         })
 public final class SizeCommand implements Callable<Integer> {
     private static final int VALUE_BYTES = 100;
@@ -46,7 +46,7 @@ public final class SizeCommand implements Callable<Integer> {
             paramLabel = "N,…",
             split = ",",
             defaultValue = "10000,1000000,10000000",
-            description = "How many keys, with values of 100 bytes; 0 for none. Default: 10000,1000000,10000000.")
+            description = "The key counts, with 100-byte values; 0 skips this step. Default: 10000,1000000,10000000.")
     private List<Integer> keys = new ArrayList<>();
 
     @Option(
@@ -54,10 +54,10 @@ public final class SizeCommand implements Callable<Integer> {
             paramLabel = "N,…",
             split = ",",
             defaultValue = "64,1024,16384",
-            description = "How many partitions, each a power of two; 0 for none. Default: 64,1024,16384.")
+            description = "The partition counts, each a power of two; 0 skips this step. Default: 64,1024,16384.")
     private List<Integer> partitions = new ArrayList<>();
 
-    @Option(names = "--memory", paramLabel = "SIZE", description = "The setting MEMORY of the workers, such as 512MiB.")
+    @Option(names = "--memory", paramLabel = "SIZE", description = "The MEMORY setting of the workers, such as 512MiB.")
     private @Nullable String memory;
 
     @Override
@@ -65,7 +65,8 @@ public final class SizeCommand implements Callable<Integer> {
         if (keys.stream().anyMatch(count -> count < 0 || count > MAX_KEYS)
                 || partitions.stream().anyMatch(count -> count < 0 || Integer.bitCount(count) > 1)) {
             throw new ParameterException(
-                    spec.commandLine(), "--keys are 0 to " + MAX_KEYS + ", --partitions 0 or powers of two.");
+                    spec.commandLine(),
+                    "--keys must be between 0 and " + MAX_KEYS + ", and --partitions 0 or powers of two.");
         }
         String[] flags = memory == null ? new String[0] : new String[] {"--memory=" + memory};
         List<KeysFigures> byKeys = new ArrayList<>();

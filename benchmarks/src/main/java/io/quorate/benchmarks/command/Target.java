@@ -7,7 +7,7 @@ import io.quorate.benchmarks.wire.HttpWire;
 import io.quorate.benchmarks.wire.RedisWire;
 import io.quorate.benchmarks.wire.Wait;
 
-/** What load is put on, as it is named on the command line. */
+/** The values of {@code --target}. */
 enum Target {
     quorate,
     redis,

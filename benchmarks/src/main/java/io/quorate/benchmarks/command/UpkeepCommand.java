@@ -16,12 +16,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate bench upkeep}: how fast an operator's chores are done, and what clients notice. */
+/** {@code quorate bench upkeep}: the speed of backup, drain and restore. */
 @Command(
         name = "upkeep",
         mixinStandardHelpOptions = true,
         description = {
-            "Backs a cluster up and drains a worker under writes, and reports how fast that is and what clients notice.",
+            "Runs a backup and drains a worker under write load, and reports their speed and effect on"
+                    + " write latency.",
             "Then restores many small keys into a new cluster."
         })
 public final class UpkeepCommand implements Callable<Integer> {
@@ -43,21 +44,22 @@ public final class UpkeepCommand implements Callable<Integer> {
             names = "--fill-mib",
             paramLabel = "N",
             defaultValue = "1024",
-            description =
-                    "MiB of values, each with three copies on four workers; 0 skips backup and drain. Default: 1024.")
+            description = "MiB of values to write (three replicas on four workers); 0 skips backup and drain."
+                    + " Default: 1024.")
     private int fillMebi;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Writes a second, of 64 clients together. Default: as many as the cluster takes.")
+            description = "Total writes per second of the 64 clients. Default: unlimited.")
     private int rate;
 
     @Option(
             names = "--restore-keys",
             paramLabel = "N",
             defaultValue = "10000000",
-            description = "How many keys of 100 bytes are restored; 0 for none. Default: 10000000.")
+            description =
+                    "The number of keys to restore, with 100-byte values; 0 skips the restore. Default: 10000000.")
     private int restoreKeys;
 
     @Override
@@ -65,7 +67,8 @@ public final class UpkeepCommand implements Callable<Integer> {
         if (rate < 0 || restoreKeys < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--rate and --restore-keys are at least 0, --fill-mib 0 to " + MAX_FILL_MEBI + ".");
+                    "--rate and --restore-keys must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI
+                            + ".");
         }
         List<Goal> goals = new ArrayList<>();
         if (fillMebi > 0) {

@@ -8,17 +8,16 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where the stores of a run keep their files. */
+/** The {@code --data} option. */
 final class WorkFolder {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description =
-                    "Where the stores keep their files, in a new folder that is removed afterwards. It must be on a"
-                            + " disk, not in memory. Default: the system's temporary folder.")
+            description = "The parent of the temporary data directory. It must be on a disk, not on tmpfs."
+                    + " Default: the system's temporary directory.")
     private @Nullable Path parent;
 
-    /** Makes a new one, on a disk that is one. */
+    /** Creates a temporary directory, and rejects tmpfs. */
     Path make() {
         Path within = parent;
         try {
@@ -28,7 +27,7 @@ final class WorkFolder {
             if (Machine.fileSystem(folder).equals("tmpfs")) {
                 Files.delete(folder);
                 throw new IllegalStateException(folder.getParent()
-                        + " is in memory, which syncs in no time: name a folder on a disk with --data.");
+                        + " is on tmpfs, where fsync costs nothing. Choose a directory on a disk with --data.");
             }
             return folder;
         } catch (IOException e) {

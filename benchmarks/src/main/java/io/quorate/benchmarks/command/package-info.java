@@ -1,4 +1,4 @@
-/** The verbs of {@code quorate bench}. */
+/** The subcommands of {@code quorate bench}. */
 @NullMarked
 package io.quorate.benchmarks.command;
 

@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.load;
 
-/** What is done with a key. */
+/** The operation types of a workload. */
 enum Action {
     GET,
     PUT,
-    /** Writes a key that is not there yet. */
+    /** Writes a new key. */
     INSERT,
     SCAN,
-    /** Reads the key and then writes it; one operation. */
+    /** A read-modify-write, counted as one operation. */
     READ_THEN_WRITE
 }

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks through the Java client: a virtual thread for each request that may be on its way. Connections are the client's own
- * affair.
+ * Sends requests through the Java client, with one virtual thread per request in flight. The client manages the
+ * connections.
  */
 final class ClientDriver implements Driver {
     private static final long IDLE_NANOS = 200_000;
@@ -27,9 +27,7 @@ final class ClientDriver implements Driver {
     private final List<String> addresses;
     private final Content content;
 
-    /**
-     * @param addresses of controllers or workers
-     */
+    /** @param addresses the addresses of controllers or workers */
     ClientDriver(List<String> addresses, Content content) {
         this.addresses = List.copyOf(addresses);
         this.content = content;
@@ -44,7 +42,7 @@ final class ClientDriver implements Driver {
         }
     }
 
-    /** The calls of one run; the course is asked by one thread at a time. */
+    /** The calls of one run. Access to the workload is synchronized. */
     private record Calls(QuorateClient client, Content content, Course course, long deadlineNanos) {
         void run(Load width) {
             Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -87,7 +85,7 @@ final class ClientDriver implements Driver {
                     LockSupport.parkNanos(IDLE_NANOS);
                 }
                 if (System.nanoTime() - deadlineNanos > 0) {
-                    throw new LostServerException("The cluster was not done in time.");
+                    throw new LostServerException("The load did not finish in time.");
                 }
             }
         }
@@ -107,7 +105,7 @@ final class ClientDriver implements Driver {
             }
         }
 
-        /** Makes the call; answers why it was refused, or nothing. */
+        /** Executes the request. Returns the error message, or an empty string on success. */
         private String answer(Request request) {
             request.found = Content.NO_STAMP;
             ByteBuffer key = ByteBuffer.allocate(Content.KEY_BYTES);
@@ -137,9 +135,9 @@ final class ClientDriver implements Driver {
             content.value(value, stamp);
             return switch (client.put(key, Value.raw(Bytes.wrap(value.array()), Value.OCTET_STREAM))) {
                 case WriteResult.Applied applied -> "";
-                case WriteResult.ConditionFailed failed -> "a condition that was not set has failed";
+                case WriteResult.ConditionFailed failed -> "an unconditional write reported a failed condition";
                 case WriteResult.NotApplied(Refusal why) -> why.detail();
-                case WriteResult.Unknown unknown -> "the fate of a write is not known";
+                case WriteResult.Unknown unknown -> "the outcome of a write is unknown";
             };
         }
 

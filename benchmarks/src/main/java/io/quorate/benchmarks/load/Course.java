@@ -1,28 +1,28 @@
 package io.quorate.benchmarks.load;
 
-/** Decides what is asked, and hears what came of it. Called by one thread at a time. */
+/** Produces requests and receives their results. Called by one thread at a time. */
 interface Course {
     /**
-     * Says what a connection asks next.
+     * Fills in the next request of a connection.
      *
-     * @return whether there is anything to ask now
+     * @return whether a request is due now
      */
     boolean next(int connection, Request request);
 
     /**
-     * A request was done, or found no key; {@link Request#found} tells.
+     * Handles a completed request; {@link Request#found} holds the result of a read.
      *
-     * @return whether the request, which was changed, is to be sent as well
+     * @return whether the request was turned into a follow-up request that must be sent
      */
     boolean done(Request request);
 
-    /** A request was not done, or nobody knows. */
+    /** Handles a request that failed or has an unknown outcome. */
     void refused(Request request, String why);
 
-    /** Whether nothing more will be asked. */
+    /** Whether no more requests will be produced. */
     boolean isOver();
 
-    /** Whether requests come at their own times, and not when a connection is free. */
+    /** Whether requests follow a fixed schedule (open loop). */
     default boolean isPaced() {
         return false;
     }

@@ -2,14 +2,14 @@ package io.quorate.benchmarks.load;
 
 import java.time.Duration;
 
-/** Carries a course out on a server. */
+/** Runs a workload against a server. */
 interface Driver {
     /**
-     * Asks what the course says until it is over and everything has been answered.
+     * Sends requests until the workload is finished and all responses have arrived.
      *
-     * @param width how many connections ask at the same time, and how many requests each has on their way at most
-     * @param limit how long the whole may take
-     * @throws LostServerException when the server is gone, silent, or not done by then
+     * @param width the number of connections and their pipeline depth
+     * @param limit the timeout of the whole run
+     * @throws LostServerException if the server is unreachable or unresponsive, or the timeout expires
      */
     void run(Course course, Load width, Duration limit);
 }

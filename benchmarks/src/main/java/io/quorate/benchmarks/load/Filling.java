@@ -3,9 +3,9 @@ package io.quorate.benchmarks.load;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Writes every key once; what is refused is written again. */
+/** Writes every key once, retrying rejected writes. */
 final class Filling implements Course {
-    /** So many refusals without a write in between mean that the store will take none. */
+    /** The fill is aborted after this many consecutive rejections. */
     private static final int MAX_REFUSALS = 10_000;
 
     private final Ledger ledger;
@@ -43,7 +43,7 @@ final class Filling implements Course {
     public void refused(Request request, String why) {
         again.add(request.key);
         if (++refusals > MAX_REFUSALS) {
-            throw new LostServerException("The server refuses to be filled: " + why);
+            throw new LostServerException("The server keeps rejecting writes: " + why);
         }
     }
 

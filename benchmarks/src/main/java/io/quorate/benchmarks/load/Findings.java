@@ -3,22 +3,21 @@ package io.quorate.benchmarks.load;
 import java.util.List;
 
 /**
- * Whether what was acknowledged is there.
+ * The result of reading back acknowledged writes.
  *
- * @param read keys that were read
- * @param lost those of them whose value is older than one that was acknowledged, or that are not there
- * @param examples some of the lost, in words
+ * @param read the number of keys read
+ * @param lost the number of keys that are missing or older than an acknowledged write
+ * @param examples descriptions of some lost writes
  */
 public record Findings(int read, int lost, List<String> examples) {
     public Findings {
         examples = List.copyOf(examples);
     }
 
-    /** The result in one line, with the examples below it. */
     public String text() {
         String counts = lost == 0
-                ? "%,d keys read back: every acknowledged write is there".formatted(read)
-                : "LOST: %,d of %,d keys that were read back lack an acknowledged write".formatted(lost, read);
+                ? "%,d keys read back: no acknowledged write was lost".formatted(read)
+                : "LOST: %,d of %,d keys read back are missing an acknowledged write".formatted(lost, read);
         return String.join(System.lineSeparator() + "  ", counts, String.join(System.lineSeparator() + "  ", examples))
                 .strip();
     }

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Puts load on one store and remembers what was acknowledged. Every run has an end: when the store is gone or silent, a
- * {@link LostServerException} says so. Not thread-safe.
+ * Generates load on one store and tracks the acknowledged writes. Every run terminates: an unreachable or unresponsive
+ * store causes a {@link LostServerException}. Not thread-safe.
  */
 public final class Generator {
     private static final Duration GRACE = Duration.ofSeconds(30);
@@ -35,12 +35,12 @@ public final class Generator {
         return new Generator(new SocketDriver(spread, wires), spread, ledger(keys));
     }
 
-    /** Through the Java client, which finds the leaders itself. */
+    /** Returns a generator that uses the Java client, which routes to the leaders itself. */
     public static Generator throughClient(List<String> addresses, Content content, int keys) {
         return new Generator(new ClientDriver(addresses, content), Spread.any(List.of()), ledger(keys));
     }
 
-    /** Asks the same store for the same keys in another way, and remembers in the same place. */
+    /** Returns a generator with another routing or protocol that shares this one's keys and acknowledged writes. */
     public Generator asking(Spread otherSpread, WireKind wires) {
         return new Generator(new SocketDriver(otherSpread, wires), otherSpread, ledger);
     }
@@ -50,7 +50,7 @@ public final class Generator {
         fill(FILL);
     }
 
-    /** Writes every key once, over so many connections with so many writes on their way. */
+    /** Writes every key once, with the given connections and pipeline depth. */
     public void fill(Load width) {
         driver.run(new Filling(ledger), width, FILL_LIMIT.plus(FILL_LIMIT_PER_KEY.multipliedBy(ledger.keys())));
     }
@@ -63,7 +63,7 @@ public final class Generator {
         return course.result();
     }
 
-    /** Reads a sample of what was acknowledged. */
+    /** Verifies a sample of the acknowledged writes. */
     public Findings readBack() {
         ReadBack course = new ReadBack(ledger);
         int asked = course.size();

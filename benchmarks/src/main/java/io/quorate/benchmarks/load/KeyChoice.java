@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** Draws the keys and actions of a load. Not thread-safe. */
+/** Picks the keys and operations of a workload. Not thread-safe. */
 final class KeyChoice {
-    /** Spreads the favourites over all keys; any odd number that shares no divisor with the count would do. */
+    /** Scatters the hot keys over the key space. Any odd number coprime with the key count works. */
     private static final long SCATTER = 0x9E37_79B1L;
 
-    /** The most keys that one scan asks for. */
+    /** The maximum number of keys in one scan. */
     static final int MAX_SCANNED = 100;
 
     private final Kind kind;
@@ -26,7 +26,7 @@ final class KeyChoice {
         this.zipf = new Zipf(kind.skew() == Kind.Skew.NONE ? 1 : ledger.keys());
     }
 
-    /** Fills in what the connection does next. */
+    /** Fills in the connection's next request. */
     void draw(int connection, Request request) {
         request.action = kind.action(random.nextInt(100));
         if (request.action == Action.INSERT) {

@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a load consists of: shares of actions, and which keys are asked for how often.
+ * A workload type: its operation mix and key distribution.
  *
- * <p>{@code YCSB_A} to {@code YCSB_F} are the core workloads of the Yahoo! Cloud Serving Benchmark (Cooper et al., 2010).
+ * <p>{@code YCSB_A} to {@code YCSB_F} are the core workloads of the Yahoo! Cloud Serving Benchmark (Cooper et al.,
+ * 2010).
  */
 public enum Kind {
     PUT(0, Action.PUT, Skew.NONE),
@@ -17,21 +18,21 @@ public enum Kind {
     YCSB_A(50, Action.PUT, Skew.FAVOURITES),
     /** Reads and a few updates. */
     YCSB_B(95, Action.PUT, Skew.FAVOURITES),
-    /** Nothing but reads. */
+    /** Read-only. */
     YCSB_C(100, Action.PUT, Skew.FAVOURITES),
-    /** Reads of what was inserted last, and insertions. */
+    /** Reads of recently inserted keys, and inserts. */
     YCSB_D(95, Action.INSERT, Skew.LATEST),
     /** Short ranges, and insertions. */
     YCSB_E(95, Action.INSERT, Skew.FAVOURITES),
-    /** Half reads, half reads with a write of the same key after them. */
+    /** Half reads, half read-modify-writes. */
     YCSB_F(50, Action.READ_THEN_WRITE, Skew.FAVOURITES);
 
-    /** Which keys are asked for more often than others. */
+    /** The key distribution. */
     enum Skew {
         NONE,
-        /** A few keys, which lie anywhere, get most requests. */
+        /** A few scattered hot keys receive most requests. */
         FAVOURITES,
-        /** The later a key was inserted, the more. */
+        /** Recently inserted keys receive most requests. */
         LATEST
     }
 
@@ -60,7 +61,7 @@ public enum Kind {
         return Arrays.stream(values()).map(Kind::written).collect(Collectors.joining(", "));
     }
 
-    /** The action for a number from 0 to 99 that was drawn. */
+    /** Maps a random number from 0 to 99 to an operation. */
     Action action(int percent) {
         if (percent >= readPercent) {
             return other;
@@ -72,7 +73,6 @@ public enum Kind {
         return skew;
     }
 
-    /** Whether it changes anything. */
     public boolean writes() {
         return readPercent < 100;
     }

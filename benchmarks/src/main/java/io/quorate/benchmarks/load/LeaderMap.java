@@ -20,7 +20,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Who leads which keys, as a controller's {@code /map} says. */
+/** Assigns keys to their leaders, using a controller's {@code /map}. */
 public final class LeaderMap {
     private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -28,11 +28,11 @@ public final class LeaderMap {
     private LeaderMap() {}
 
     /**
-     * Sends each key to the leader of its partition.
+     * Routes each key to the leader of its partition.
      *
-     * @param controller its HTTP address
-     * @param portOffset from a worker's HTTP port to the one that is to be asked
-     * @throws LostServerException when the map cannot be had
+     * @param controller the controller's HTTP address
+     * @param portOffset the offset from a worker's HTTP port to the port to connect to
+     * @throws LostServerException if the partition map cannot be fetched
      */
     public static Spread spread(String controller, int portOffset, int keys) {
         try (HttpClient http = HttpClient.newHttpClient()) {
@@ -42,7 +42,7 @@ public final class LeaderMap {
             return of(MAPPER.readTree(answer.body()), portOffset, keys);
         } catch (IOException | JacksonException | IllegalArgumentException unanswered) {
             throw new LostServerException(
-                    "%s/map has no map: %s.".formatted(controller, unanswered.getMessage()), unanswered);
+                    "Cannot fetch %s/map: %s.".formatted(controller, unanswered.getMessage()), unanswered);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LostServerException("Interrupted.", e);

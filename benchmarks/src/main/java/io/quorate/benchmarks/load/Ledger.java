@@ -3,11 +3,12 @@ package io.quorate.benchmarks.load;
 import java.util.Arrays;
 
 /**
- * What was acknowledged, so that it can be looked for afterwards. Not thread-safe.
+ * Tracks acknowledged writes so that they can be verified later. Not thread-safe.
  *
- * <p>Writes are numbered as they begin, and their values have these numbers as stamps. Those of one key that overlap may
- * take effect in any order; they are one generation, which has the number of its first. All writes of earlier generations
- * had been acknowledged before, so once one of a generation is acknowledged, an older value must not be read any more.
+ * <p>Writes are numbered as they start, and each value contains that number as its stamp. Overlapping writes to one key
+ * may take effect in any order; they form a generation, identified by its first stamp. All writes of earlier
+ * generations were acknowledged before it started, so once any write of a generation is acknowledged, a read must not
+ * return a lower stamp than the generation's.
  */
 final class Ledger {
     private static final int STAMPS_PER_MILLI_BITS = 20;
@@ -19,8 +20,8 @@ final class Ledger {
     private int keys;
 
     /**
-     * @param keys how many there are; more can be inserted
-     * @param nowMillis wall clock; stamps of later ledgers are greater, as values of an earlier run may be there
+     * @param keys the initial number of keys
+     * @param nowMillis the wall-clock time, which makes stamps greater than those left by an earlier run
      */
     Ledger(int keys, long nowMillis) {
         this.keys = keys;
@@ -30,7 +31,6 @@ final class Ledger {
         this.oldest = new long[keys];
     }
 
-    /** How many keys there are. */
     int keys() {
         return keys;
     }
@@ -46,7 +46,7 @@ final class Ledger {
         return keys++;
     }
 
-    /** A write of the request's key begins. */
+    /** Records the start of a write and assigns its stamp. */
     void begins(Request request) {
         request.stamp = ++last;
         if (open[request.key]++ == 0) {
@@ -55,13 +55,13 @@ final class Ledger {
         request.generation = generations[request.key];
     }
 
-    /** Notes that a write was acknowledged. One of unknown fate never is, as it may take effect later. */
+    /** Records an acknowledged write. A write with an unknown outcome stays open, because it may take effect later. */
     void acknowledged(Request request) {
         open[request.key]--;
         oldest[request.key] = Math.max(oldest[request.key], request.generation);
     }
 
-    /** The stamp of the oldest value that may be read; 0 when nothing was acknowledged. */
+    /** Returns the lowest stamp that a read may return, or 0 if no write was acknowledged. */
     long oldest(int key) {
         return oldest[key];
     }

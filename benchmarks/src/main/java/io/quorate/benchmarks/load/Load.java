@@ -4,24 +4,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of load with its width: {@code put:64x16} is writes over 64 connections, each with 16 requests on their way.
+ * A workload type and its concurrency: {@code put:64x16} means writes over 64 connections, each with 16 requests in
+ * flight.
  *
  * @param connections 1 to {@link #MAX_CONNECTIONS}
  * @param depth 1 to {@link #MAX_DEPTH}
  */
 public record Load(Kind kind, int connections, int depth) {
-    /** More than a worker takes would be refused anyway. */
+    /** The connection limit of a worker. */
     public static final int MAX_CONNECTIONS = 10_000;
 
-    /** A worker keeps at most so many commands of a connection. */
+    /** The number of commands that a worker queues per connection. */
     public static final int MAX_DEPTH = 1_024;
 
     private static final Pattern FORM = Pattern.compile("([a-z-]+):(\\d{1,5})(?:x(\\d{1,5}))?");
 
     public Load {
         if (connections < 1 || connections > MAX_CONNECTIONS || depth < 1 || depth > MAX_DEPTH) {
-            throw new IllegalArgumentException("A load has 1 to " + MAX_CONNECTIONS + " connections with 1 to "
-                    + MAX_DEPTH + " requests on their way.");
+            throw new IllegalArgumentException("A workload must have 1 to " + MAX_CONNECTIONS
+                    + " connections and a depth of 1 to " + MAX_DEPTH + ".");
         }
     }
 
@@ -33,17 +34,17 @@ public record Load(Kind kind, int connections, int depth) {
     public static Load parse(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is no load: say KIND:CONNECTIONS or KIND:CONNECTIONSxDEPTH, such as put:64x16.");
+            throw new IllegalArgumentException("Invalid workload '" + text
+                    + "': expected KIND:CONNECTIONS or KIND:CONNECTIONSxDEPTH, such as put:64x16.");
         }
         Kind kind = Kind.named(form.group(1))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no load '" + form.group(1) + "': known are " + Kind.names() + "."));
+                        "Unknown workload '" + form.group(1) + "'. Valid workloads: " + Kind.names() + "."));
         String depth = form.group(3);
         return new Load(kind, Integer.parseInt(form.group(2)), depth == null ? 1 : Integer.parseInt(depth));
     }
 
-    /** The most requests that are on their way at the same time. */
+    /** Returns the maximum number of requests in flight. */
     int inFlight() {
         return connections * depth;
     }

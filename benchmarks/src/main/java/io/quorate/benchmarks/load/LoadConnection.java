@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** One connection with the requests that are on their way over it. Not thread-safe. */
+/** One connection and its requests in flight. Not thread-safe. */
 final class LoadConnection implements AnswerListener {
     private static final int MIN_BUFFER_BYTES = 16 << 10;
     private static final int CONTROL_BYTES = 1 << 10;
@@ -31,16 +31,14 @@ final class LoadConnection implements AnswerListener {
     private long written;
     private int unanswered;
 
-    /**
-     * @param key of the channel, which is connected and does not block
-     */
+    /** @param key the selection key of a connected, non-blocking channel */
     LoadConnection(int number, InetSocketAddress address, SelectionKey key, Load load, WireKind kind, Course course) {
         this.number = number;
         this.address = address;
         this.channel = (SocketChannel) key.channel();
         this.key = key;
         this.course = course;
-        // Answers may come in another order than requests went; four times as many places leave room for stragglers.
+        // Responses may arrive out of order, so at least four slots per request leave room for stragglers.
         int places = Integer.highestOneBit(load.depth() * 8 - 1);
         this.wire = kind.on(places);
         this.onTheirWay = new Request[places];
@@ -54,12 +52,12 @@ final class LoadConnection implements AnswerListener {
         wire.greet(out);
     }
 
-    /** How many requests are not answered yet. */
+    /** Returns the number of outstanding requests. */
     int unanswered() {
         return unanswered + owed.size();
     }
 
-    /** Sends what the course wants to ask, as far as there is room. */
+    /** Sends the workload's next requests while slots and buffer space are available. */
     void ask() {
         while (wire.isOpen()
                 && out.remaining() >= wire.requestBytes() + CONTROL_BYTES / 2
@@ -114,7 +112,7 @@ final class LoadConnection implements AnswerListener {
         }
     }
 
-    /** Takes what has come; answers how many bytes that was. */
+    /** Processes the available input and returns the number of bytes read. */
     int receive() {
         int received;
         try {
@@ -124,19 +122,19 @@ final class LoadConnection implements AnswerListener {
         }
         if (received < 0) {
             throw new LostServerException(
-                    "%s closed a connection with %d requests on their way.".formatted(address, unanswered));
+                    "%s closed a connection with %d requests in flight.".formatted(address, unanswered));
         }
         in.flip();
         wire.read(in, out, this);
         if (in.position() == 0 && in.limit() == in.capacity()) {
-            throw new LostServerException("%s answers with more than %d bytes.".formatted(address, in.capacity()));
+            throw new LostServerException("%s sent a response larger than %d bytes.".formatted(address, in.capacity()));
         }
         in.compact();
         return received;
     }
 
     private LostServerException lost(IOException gone) {
-        return new LostServerException("The connection to %s is lost: %s.".formatted(address, gone.getMessage()), gone);
+        return new LostServerException("Lost the connection to %s: %s.".formatted(address, gone.getMessage()), gone);
     }
 
     @Override
@@ -165,7 +163,7 @@ final class LoadConnection implements AnswerListener {
     private Request take(long request) {
         Request answered = onTheirWay[place(request)];
         if (answered == null) {
-            throw new LostServerException(address + " answers what was not asked.");
+            throw new LostServerException(address + " sent a response without a request.");
         }
         onTheirWay[place(request)] = null;
         unanswered--;
@@ -180,7 +178,7 @@ final class LoadConnection implements AnswerListener {
         try {
             channel.close();
         } catch (IOException alreadyGone) {
-            // There is nothing left to give up.
+            // The channel is unusable either way.
         }
     }
 }

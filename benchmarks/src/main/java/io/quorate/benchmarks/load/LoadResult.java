@@ -3,14 +3,14 @@ package io.quorate.benchmarks.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a load came to in the seconds that count.
+ * The result of a workload, excluding the warm-up.
  *
- * @param load as it is written on the command line
- * @param operations answered in that time
- * @param refused answered with a refusal
- * @param missing reads that found no such key
- * @param unsent requests of an open loop that were due and for which no connection was free until the end
- * @param refusal the first one in words; empty when there was none
+ * @param load the workload as written on the command line
+ * @param operations the number of completed operations
+ * @param refused the number of rejected requests
+ * @param missing the number of reads that found no key
+ * @param unsent in an open loop, the requests that were due but never found a free connection
+ * @param refusal the first error message, or an empty string
  */
 public record LoadResult(
         String load,
@@ -34,7 +34,6 @@ public record LoadResult(
         }
     }
 
-    /** The result in one line. */
     public String text() {
         String text = "%-12s %,10.0f/s   p50 %s   p99 %s   p99.9 %s   max %s"
                 .formatted(

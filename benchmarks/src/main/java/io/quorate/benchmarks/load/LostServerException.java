@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.load;
 
-/** A server that was to be measured is not there, is there no more, or does not answer; the message says which. */
+/** The server under test is unreachable or unresponsive. */
 public final class LostServerException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.load;
 
-/** A write that was acknowledged is not there; whatever was measured with it is worth nothing. */
+/** An acknowledged write is missing, which invalidates the measurement. */
 public final class LostWriteException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.load;
 
 /**
- * When requests are to be sent.
+ * Schedules requests.
  *
- * <p>In a closed loop that is when a connection is free. In an open loop each has its own time, and what comes late counts
- * from that time on: a server that stands still for a second has made everybody wait who would have come in that second
- * (coordinated omission). Not thread-safe.
+ * <p>In a closed loop, a request is sent when a connection is free. In an open loop, each request has a scheduled time
+ * from which its latency is measured, so a server stall counts against every request that was due during it. This
+ * avoids coordinated omission. Not thread-safe.
  */
 final class Pace {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -31,14 +31,14 @@ final class Pace {
         return !isOpen() || nowNanos - dueNanos() >= 0;
     }
 
-    /** The time from which the next request counts. */
+    /** Consumes the next request and returns the time from which its latency is measured. */
     long take(long nowNanos) {
         long due = isOpen() ? dueNanos() : nowNanos;
         sent++;
         return due;
     }
 
-    /** Requests that were due by then and have not been sent. */
+    /** Returns the number of requests that are overdue. */
     long owed(long nowNanos) {
         return isOpen() ? Math.max(0, (long) ((nowNanos - beginNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
     }

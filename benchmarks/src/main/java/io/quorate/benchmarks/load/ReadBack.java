@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Reads a sample of the keys, and finds those whose value is older than one that was acknowledged. */
 final class ReadBack implements Course {
-    /** The most keys that are read back. */
+    /** The approximate number of keys to read back. */
     static final int SAMPLE = 20_000;
 
     private static final int DESCRIBED = 10;
@@ -34,7 +34,6 @@ final class ReadBack implements Course {
         return new Findings(asked, lost, described);
     }
 
-    /** How many keys are read. */
     int size() {
         return left;
     }
@@ -57,7 +56,7 @@ final class ReadBack implements Course {
         if (request.found < oldest) {
             lost++;
             if (described.size() < DESCRIBED) {
-                described.add("key %d: write %x or a later one was acknowledged, %s is there"
+                described.add("key %d: expected write %x or later, found %s"
                         .formatted(
                                 request.key,
                                 oldest,

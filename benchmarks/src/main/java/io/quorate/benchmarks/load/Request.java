@@ -2,21 +2,21 @@ package io.quorate.benchmarks.load;
 
 import io.quorate.benchmarks.wire.Content;
 
-/** One request on its way. It is used again for the next one, so that a load makes no garbage. */
+/** A request in flight. Instances are reused to avoid allocation. */
 final class Request {
     Action action = Action.GET;
     int key;
 
-    /** The number of keys that a scan asks for. */
+    /** The number of keys to scan. */
     int count;
 
-    /** The number of the write. */
+    /** The sequence number of the write. */
     long stamp;
 
-    /** The oldest write whose value may be there once this one is acknowledged. */
+    /** The lowest stamp that a read may return once this write is acknowledged. */
     long generation;
 
-    /** When it was sent, or was to be sent. */
+    /** The send time, or the scheduled time in an open loop. */
     long beginNanos;
 
     /** The stamp of the value that was read. */

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks over sockets, all of them in one thread: the servers share the machine with the load, which must not be what is
- * measured.
+ * Drives all connections from one thread, because the load generator shares the machine with the servers and must use
+ * little CPU.
  */
 final class SocketDriver implements Driver {
     private static final int CONNECT_LIMIT_MILLIS = 5_000;
@@ -51,7 +51,7 @@ final class SocketDriver implements Driver {
 
     private static void checkPatience(long beginNanos, int connected) {
         if (System.nanoTime() - beginNanos > CONNECT_ALL_LIMIT_NANOS) {
-            throw new LostServerException("The server took no more than %d connections in %d s."
+            throw new LostServerException("The server accepted only %d connections in %d s."
                     .formatted(connected, CONNECT_ALL_LIMIT_NANOS / 1_000_000_000));
         }
     }
@@ -67,7 +67,7 @@ final class SocketDriver implements Driver {
         } catch (IOException refused) {
             channel.close();
             throw new LostServerException(
-                    "Nobody takes connections at %s: %s.".formatted(address, refused.getMessage()), refused);
+                    "Cannot connect to %s: %s.".formatted(address, refused.getMessage()), refused);
         }
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
         LoadConnection connection = new LoadConnection(number, address, key, width, wires, course);
@@ -75,7 +75,7 @@ final class SocketDriver implements Driver {
         return connection;
     }
 
-    /** The work of the one thread that serves all connections. */
+    /** The event loop that serves all connections. */
     private static final class Turns {
         private final Selector selector;
         private final List<LoadConnection> connections;
@@ -113,7 +113,7 @@ final class SocketDriver implements Driver {
             connection.ask();
         }
 
-        /** What is due goes to whoever is free, beginning with another connection each time. */
+        /** Offers due requests to the connections, starting with a different one each time. */
         private void askFromAnother() {
             first = (first + 1) % connections.size();
             for (int i = 0; i < connections.size(); i++) {
@@ -132,11 +132,11 @@ final class SocketDriver implements Driver {
         private void checkTime() {
             long now = System.nanoTime();
             if (now - heardNanos > SILENCE_LIMIT_NANOS && unanswered() > 0) {
-                throw new LostServerException("The server has not answered for %d s; %d requests are on their way."
+                throw new LostServerException("The server has not responded for %d s; %d requests are in flight."
                         .formatted(SILENCE_LIMIT_NANOS / 1_000_000_000, unanswered()));
             }
             if (now - beginNanos > limit.toNanos()) {
-                throw new LostServerException("The server was not done after %d s.".formatted(limit.toSeconds()));
+                throw new LostServerException("The load did not finish within %d s.".formatted(limit.toSeconds()));
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.load;
 
-/** Hears when the part of a load that counts begins and ends, on the thread that makes the load. */
+/** Observes the measured interval of a load. Called on the load generator's thread. */
 public interface Span {
-    /** A span that tells nobody. */
+    /** A listener that does nothing. */
     Span UNHEARD = new Span() {
         @Override
         public void begins() {}
@@ -11,13 +11,13 @@ public interface Span {
         public void ends() {}
     };
 
-    /** Hears that the warm-up is over. */
+    /** Called when the warm-up ends. */
     void begins();
 
-    /** Hears that no more requests are made. */
+    /** Called when no more requests will be sent. */
     void ends();
 
-    /** Whether the load is to end before its time. */
+    /** Whether the load should stop early. */
     default boolean isEnough() {
         return false;
     }

@@ -4,15 +4,15 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Which connection goes to which server and asks for which keys.
+ * Assigns servers and keys to connections.
  *
- * @param groups what there is to connect to; connections take them in turn
+ * @param groups assigned to connections round-robin
  */
 public record Spread(List<Group> groups) {
     /**
-     * A server and the keys that are asked of it.
+     * A server and the keys to request from it.
      *
-     * @param keys their numbers; empty for all there are
+     * @param keys the key numbers; empty means all keys
      */
     public record Group(InetSocketAddress address, List<Integer> keys) {}
 
@@ -20,13 +20,13 @@ public record Spread(List<Group> groups) {
         groups = List.copyOf(groups);
     }
 
-    /** Any server is asked for any key. */
+    /** Sends any key to any server. */
     public static Spread any(List<InetSocketAddress> addresses) {
         return new Spread(
                 addresses.stream().map(address -> new Group(address, List.of())).toList());
     }
 
-    /** The keys that a connection asks for; empty for all there are. */
+    /** Returns the keys of a connection; empty means all keys. */
     List<Integer> keys(int connection) {
         return groups.isEmpty() ? List.of() : group(connection).keys();
     }

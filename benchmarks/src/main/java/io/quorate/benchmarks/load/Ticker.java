@@ -3,9 +3,9 @@ package io.quorate.benchmarks.load;
 import java.nio.channels.Selector;
 import java.util.concurrent.locks.LockSupport;
 
-/** Wakes a selector often enough for requests that are due at their own times: a selector's own limit is in milliseconds. */
+/** Wakes a selector often enough for an open loop, because select timeouts have only millisecond resolution. */
 final class Ticker implements AutoCloseable {
-    /** A ticker that wakes nobody. */
+    /** A ticker that does nothing. */
     static final Ticker NONE = new Ticker(() -> {});
 
     private static final long TICK_NANOS = 200_000;

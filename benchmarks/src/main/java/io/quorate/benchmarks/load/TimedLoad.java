@@ -3,7 +3,7 @@ package io.quorate.benchmarks.load;
 import io.quorate.benchmarks.wire.Content;
 import org.HdrHistogram.Histogram;
 
-/** A load that goes on for some time, of which the first part only warms everything up. */
+/** A workload that runs for a fixed time after a warm-up. */
 final class TimedLoad implements Course {
     private static final long MAX_LATENCY_NANOS = 120_000_000_000L;
     private static final int SIGNIFICANT_DIGITS = 3;

@@ -3,9 +3,9 @@ package io.quorate.benchmarks.load;
 import java.time.Duration;
 
 /**
- * How long a load lasts, and how fast requests come.
+ * The duration and request rate of a load.
  *
- * @param warmUp comes before and does not count, nor do requests of an open loop that were not sent by its end
- * @param perSecond requests of an open loop; 0 for a closed one, in which each connection asks again when it has its answer
+ * @param warmUp not measured; open-loop requests still unsent at its end are dropped
+ * @param perSecond the rate of an open loop, or 0 for a closed loop
  */
 public record Timing(Duration warmUp, Duration measured, double perSecond) {}

@@ -2,11 +2,9 @@ package io.quorate.benchmarks.load;
 
 import io.quorate.benchmarks.wire.Wire;
 
-/** Makes the protocol's side of a new connection. */
+/** Creates the protocol codec of a new connection. */
 @FunctionalInterface
 public interface WireKind {
-    /**
-     * @param places a power of two; no two requests on their way have the same number modulo it
-     */
+    /** @param places a power of two; the numbers of requests in flight are distinct modulo this value */
     Wire on(int places);
 }

@@ -3,8 +3,8 @@ package io.quorate.benchmarks.load;
 import java.util.random.RandomGenerator;
 
 /**
- * Numbers of which the smaller ones come more often, by Zipf's law with the exponent 0.99 that YCSB has. The algorithm is
- * that of Gray et al., "Quickly Generating Billion-Record Synthetic Databases" (1994). Not thread-safe.
+ * A Zipfian distribution with YCSB's exponent of 0.99. The algorithm is from Gray et al., "Quickly Generating
+ * Billion-Record Synthetic Databases" (1994). Not thread-safe.
  */
 final class Zipf {
     private static final double EXPONENT = 0.99;
@@ -14,9 +14,7 @@ final class Zipf {
     private final double alpha = 1 / (1 - EXPONENT);
     private final double eta;
 
-    /**
-     * @param count numbers are less than that
-     */
+    /** @param count the exclusive upper bound */
     Zipf(int count) {
         this.count = count;
         double sumOfAll = 0;

@@ -1,4 +1,4 @@
-/** Load on a store: who asks what when, how long answers take, and whether what was acknowledged is there. */
+/** The load generator: workloads, drivers, latency measurement, and verification of acknowledged writes. */
 @NullMarked
 package io.quorate.benchmarks.load;
 

@@ -9,10 +9,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The form of an entry in the log, there and back. */
+/** Encoding and decoding of a log entry. */
 @State(Scope.Thread)
 public class EntryCodecBenchmark {
-    /** How many puts the entry has: one in a quiet cluster, many in a busy one. */
+    /** The number of puts per entry: one in a quiet cluster, many in a busy one. */
     @Param({"1", "32"})
     public int puts;
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.openjdk.jmh.Main;
 
-/** The entry point of {@code quorate bench micro}: JMH, with settings of this project where the caller has none. */
+/** The entry point of {@code quorate bench micro}: JMH with this project's default options. */
 public final class MicroMain {
-    /** Nanoseconds of an operation on average, from one JVM that has run warm for three seconds. */
+    /** Average nanoseconds per operation, in one fork, after three seconds of warm-up. */
     private static final List<List<String>> USUAL = List.of(
             List.of("-bm", "avgt"),
             List.of("-tu", "ns"),
@@ -16,17 +16,17 @@ public final class MicroMain {
             List.of("-i", "5"),
             List.of("-r", "1"));
 
-    /** Measures what an operation allocates, too. */
+    /** Also measures allocation per operation. */
     private static final List<String> ALLOCATIONS = List.of("-prof", "gc");
 
     private MicroMain() {}
 
-    /** Runs the benchmarks; the words are those of JMH. */
+    /** Runs the benchmarks with JMH's command-line arguments. */
     public static void main(String[] arguments) throws Exception {
         Main.main(completed(List.of(arguments)).toArray(String[]::new));
     }
 
-    /** The caller's words and what they do not say; JMH refuses an option that comes twice. */
+    /** Adds the default options that the caller did not give. JMH rejects duplicate options. */
     static List<String> completed(List<String> arguments) {
         List<String> words = new ArrayList<>(arguments);
         USUAL.stream().filter(option -> !arguments.contains(option.getFirst())).forEach(words::addAll);

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** What a replica does with each entry: append it, count who has it, apply it. */
+/** The per-entry work of a replica: appending, computing the commit index, and applying. */
 @State(Scope.Thread)
 public class ReplicaBenchmark {
     private static final int ENTRIES = 1_000;
@@ -33,7 +33,7 @@ public class ReplicaBenchmark {
             .toList();
     private final Configuration configuration = new Configuration(members, 2);
 
-    /** A log that gets entries, hears that they are durable, and forgets the oldest. */
+    /** Appends entries, marks them durable and trims the log. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public ReplicaLog append() {
@@ -46,13 +46,13 @@ public class ReplicaBenchmark {
         return log;
     }
 
-    /** The rule that says up to where two of three disks have the log. */
+    /** Computes the commit index for a write quorum of two out of three. */
     @Benchmark
     public long quorumCount() {
         return Rules.STANDARD.committed(configuration, 42, new long[] {41, 40}, 1);
     }
 
-    /** Entries of one put each into the tables that reads look into. */
+    /** Applies single-put entries to the in-memory key table. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public KeyTable apply() {

@@ -9,14 +9,14 @@ import io.quorate.core.log.Entry;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Entries as a busy leader makes them: puts of keys of 16 bytes with values of 100. */
+/** Sample log entries: puts with 16-byte keys and 100-byte values. */
 public final class SampleEntries {
     private static final int VALUE_BYTES = 100;
     private static final long LOG_TIME_MILLIS = 1_700_000_000_000L;
 
     private SampleEntries() {}
 
-    /** An entry of the first term that follows the one before {@code index}, with so many puts of different keys. */
+    /** Returns the entry at {@code index} in term 1, with puts to distinct keys. */
     public static Entry at(long index, int puts) {
         return new Entry(1, index, index == 1 ? 0 : 1, LOG_TIME_MILLIS, index - 1, changes(index, puts));
     }

@@ -1,4 +1,4 @@
-/** What the measurements of single paths share. */
+/** JMH microbenchmarks. */
 @NullMarked
 package io.quorate.benchmarks.micro;
 

@@ -9,10 +9,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What one call of the command line takes, the middle of some.
+ * The median cost of one CLI invocation.
  *
- * @param seconds until it has ended
- * @param cpuSeconds of all its threads
+ * @param seconds the elapsed time
+ * @param cpuSeconds the CPU time of all threads
  */
 public record CommandLineCost(double seconds, double cpuSeconds) {
     private static final int CALLS = 5;

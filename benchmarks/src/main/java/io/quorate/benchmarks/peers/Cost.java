@@ -4,21 +4,20 @@ import io.quorate.benchmarks.load.Span;
 import io.quorate.cli.Pause;
 import java.util.List;
 
-/** What the processes of a store take while a load counts. Their number is that of the beginning; children count with them. */
+/**
+ * Measures the CPU time and memory of a store's processes during a load. The set of processes is fixed at construction.
+ */
 public final class Cost implements Span {
     private static final long LOOK_MILLIS = 200;
     private static final int MAX_LOOKS = 25;
 
-    /** Servers that take less than a tenth of a core are quiet. */
+    /** Servers that use less than a tenth of a core count as idle. */
     private static final long QUIET_MICROS = LOOK_MILLIS * 1_000 / 10;
 
     private final List<ProcessHandle> processes;
     private long beginMicros;
     private long endMicros;
 
-    /**
-     * @param processes all of them
-     */
     public Cost(List<ProcessHandle> processes) {
         this.processes = List.copyOf(processes);
     }
@@ -33,12 +32,12 @@ public final class Cost implements Span {
         endMicros = cpuMicros();
     }
 
-    /** CPU time between the beginning and the end. */
+    /** Returns the CPU time used in the measured interval. */
     long micros() {
         return endMicros - beginMicros;
     }
 
-    /** What they have in memory now, shared pages divided among them. */
+    /** Returns the current proportional set size (PSS) of all processes. */
     public long memoryBytes() {
         return processes.stream()
                 .mapToLong(process -> ProcessFigures.memoryBytes(process.pid()))
@@ -53,7 +52,7 @@ public final class Cost implements Span {
         return sum;
     }
 
-    /** Waits, for five seconds at most, until the servers have done what a load leaves for later. */
+    /** Waits up to five seconds for the servers to finish their background work. */
     public void awaitQuiet() {
         long before = cpuMicros();
         for (int i = 0; i < MAX_LOOKS && Pause.millis(LOOK_MILLIS); i++) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three members of etcd with their usual settings, but for room for more data. */
+/** A three-member etcd cluster with default settings, except for a larger storage quota. */
 public final class EtcdStore implements Store {
     private static final Program ETCD = new Program("etcd", "etcd", "etcd-server");
     private static final int MEMBERS = 3;
@@ -22,7 +22,7 @@ public final class EtcdStore implements Store {
     private final List<ServerProcess> processes = new ArrayList<>();
     private final Generator generator;
 
-    /** Starts the servers, which are ready on return. */
+    /** Starts the servers and waits until they are ready. */
     public EtcdStore(Workspace workspace) {
         Path program = ETCD.path();
         int port = workspace.ports().take(2 * MEMBERS);

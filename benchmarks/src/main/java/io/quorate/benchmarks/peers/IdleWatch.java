@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Looks at what a cluster takes that nobody asks for anything. */
+/** Measures the CPU use of an idle cluster. */
 public final class IdleWatch {
     private static final double MICROS_PER_SECOND = 1e6;
 
     private IdleWatch() {}
 
-    /** Starts a cluster, leaves it alone, and watches its processes. */
+    /** Starts a cluster and measures it while idle. */
     public static Idle watch(Workspace workspace, int workers, Duration quiet, Duration watched) {
         try (QuorateStore cluster = new QuorateStore(workspace, workers, StoreKind.PROCESSES)) {
             return watch(cluster, quiet, watched);
         }
     }
 
-    /** Leaves a cluster alone that runs, and watches its processes. */
+    /** Measures a running cluster after it has been idle for {@code quiet}. */
     public static Idle watch(QuorateStore cluster, Duration quiet, Duration watched) {
         List<ProcessHandle> processes = cluster.processes();
         Pause.millis(quiet.toMillis());

@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** What a run was made on, without anything that names the machine. */
+/** Describes the benchmark machine without identifying it. */
 public final class Machine {
     private static final double KIBI_PER_GIBI = 1 << 20;
 
     private Machine() {}
 
     /**
-     * Describes the machine in one line.
+     * Returns a one-line description.
      *
-     * @param data where the stores keep their files
+     * @param data the data directory of the stores
      */
     public static String text(Path data) {
         return String.format(
@@ -30,7 +30,7 @@ public final class Machine {
                 Runtime.version());
     }
 
-    /** The kind of file system; {@code tmpfs} is memory and no disk. */
+    /** Returns the file system type, such as {@code ext4} or {@code tmpfs}. */
     public static String fileSystem(Path folder) {
         try {
             return Files.getFileStore(folder).type();

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.stream.IntStream;
 
-/** Finds ports that nobody listens on, below those that the system gives to connections. Not thread-safe. */
+/** Finds free ports below the ephemeral range. Not thread-safe. */
 public final class Ports {
     private static final int FIRST = 21_000;
     private static final int LAST = 30_000;
@@ -15,10 +15,10 @@ public final class Ports {
     private int next = FIRST;
 
     /**
-     * The first of some free ports in a row; never the same twice.
+     * Reserves consecutive free ports and returns the first. No port is returned twice.
      *
      * @param count 1 to 20
-     * @param neighbours distances at which as many ports have to be free as well
+     * @param neighbours offsets at which the same number of ports must also be free
      */
     public int take(int count, int... neighbours) {
         while (next <= LAST) {

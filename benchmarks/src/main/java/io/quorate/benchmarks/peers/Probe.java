@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** Asks a server that has just been started how it is; no answer is an empty one. Stateless. */
+/** Readiness probes for a starting server. A failed probe returns an empty string. */
 final class Probe {
     private static final int LIMIT_MILLIS = 2_000;
     private static final int MAX_ANSWER_BYTES = 8 << 10;
@@ -30,7 +30,7 @@ final class Probe {
         }
     }
 
-    /** Sends a line to a Redis server and answers the beginning of what it says. */
+    /** Sends an inline command to a Redis server and returns the start of the reply. */
     static String redis(int port, String command) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), LIMIT_MILLIS);

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What Linux says of a process: its CPU time and its memory. Stateless. */
+/** Reads the CPU time and memory of a process from {@code /proc}. */
 public final class ProcessFigures {
-    /** Linux tells times in hundredths of a second, whatever the kernel counts in. */
+    /** Linux reports times in hundredths of a second (USER_HZ), regardless of the kernel's tick rate. */
     private static final long MICROS_PER_TICK = 10_000;
 
     private static final int USER_TIME = 11;
@@ -17,17 +17,17 @@ public final class ProcessFigures {
 
     private ProcessFigures() {}
 
-    /** CPU time of the process and of its children that have ended, in microseconds; 0 when it is gone. */
+    /** Returns the CPU microseconds of the process and its exited children, or 0 if it has exited. */
     public static long cpuMicros(long pid) {
         return cpuMicros(text(pid, "stat"), USER_TIME);
     }
 
-    /** CPU time of those of this process's children that have ended, in microseconds. */
+    /** Returns the CPU microseconds of this process's exited children. */
     static long endedChildrenMicros() {
         return cpuMicros(text(ProcessHandle.current().pid(), "stat"), CHILDREN_TIME);
     }
 
-    /** From a line of {@code /proc/PID/stat}, whose second field is a name that may hold anything but has brackets. */
+    /** Parses {@code /proc/PID/stat}. Its second field is a name in parentheses that may contain any character. */
     static long cpuMicros(String stat, int from) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
         long ticks = 0;
@@ -37,7 +37,7 @@ public final class ProcessFigures {
         return ticks * MICROS_PER_TICK;
     }
 
-    /** Memory of the process, pages that it shares with others divided among them; 0 when it is gone. */
+    /** Returns the proportional set size (PSS) of the process, or 0 if it has exited. */
     public static long memoryBytes(long pid) {
         return memoryBytes(text(pid, "smaps_rollup"));
     }

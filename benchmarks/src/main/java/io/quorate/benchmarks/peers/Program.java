@@ -13,19 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A server of others that has to be installed.
+ * A third-party server that must be installed.
  *
- * @param title as people call it
- * @param name of the file on the path
- * @param debianPackage what brings it
+ * @param title the product name
+ * @param name the executable's name on the PATH
+ * @param debianPackage the package that provides it
  */
 record Program(String title, String name, String debianPackage) {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+[.\\d]*");
 
     /**
-     * The path of the program.
+     * Returns the path of the executable.
      *
-     * @throws IllegalStateException when it is nowhere; says how to install it
+     * @throws IllegalStateException with installation instructions, if it is not installed
      */
     Path path() {
         return found().orElseThrow(() -> new IllegalStateException(("%s is not installed. On Debian and Ubuntu:"
@@ -41,7 +41,7 @@ record Program(String title, String name, String debianPackage) {
                 .findFirst();
     }
 
-    /** Its version; nothing when it is not installed. */
+    /** Returns the version, or empty if the program is not installed. */
     Optional<Version> version() {
         return found().map(program -> VERSION.matcher(output(program)))
                 .filter(Matcher::find)

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** A controller and workers, as {@code quorate up} starts them. */
 public final class QuorateStore implements Store {
-    /** The JVM's own limits for what is compiled into one method. */
+    /** The JVM's default inlining limits. */
     private static final String JVM_DEFAULTS = "-XX:MaxInlineLevel=15 -XX:InlineSmallCode=2500 -XX:FreqInlineSize=325 ";
 
     /** Thousands of partitions take a while to start. */
@@ -30,7 +30,7 @@ public final class QuorateStore implements Store {
 
     private static final int MAX_WORKERS = 18;
 
-    /** From a worker's HTTP port to its port for Redis clients. */
+    /** The offset from a worker's HTTP port to its Redis port. */
     private static final int REDIS_OFFSET = -1_000;
 
     private static final int PEER_OFFSET = 1_000;
@@ -46,15 +46,15 @@ public final class QuorateStore implements Store {
     private long startNanos;
 
     /**
-     * Starts a cluster that is ready on return.
+     * Starts a cluster and waits until it is ready.
      *
      * @param workers 1 to 18
-     * @param kind one of Quorate; each process has the JVM's options of this process's environment, too
-     * @param flags further ones of {@code quorate up}
+     * @param kind a Quorate configuration; the nodes also inherit QUORATE_JAVA_OPTS
+     * @param flags additional flags for {@code quorate up}
      */
     public QuorateStore(Workspace workspace, int workers, StoreKind kind, String... flags) {
         if (workers < 1 || workers > MAX_WORKERS) {
-            throw new IllegalStateException("A cluster has 1 to " + MAX_WORKERS + " workers here.");
+            throw new IllegalStateException("The number of workers must be between 1 and " + MAX_WORKERS + ".");
         }
         this.workspace = workspace;
         this.workers = workers;
@@ -74,13 +74,13 @@ public final class QuorateStore implements Store {
         return started;
     }
 
-    /** Stops all of it in order and starts it again with its data; it is ready on return. */
+    /** Shuts the cluster down gracefully, restarts it with its data, and waits until it is ready. */
     public void restart() {
         process.close();
         process = start();
     }
 
-    /** Runs a verb of {@code quorate} on the cluster, and waits until it has succeeded. */
+    /** Runs a {@code quorate} command against the cluster and waits for it to succeed. */
     public void run(Duration limit, String... words) {
         List<String> command = new ArrayList<>(List.of(script().toString()));
         command.addAll(List.of(words));
@@ -88,22 +88,22 @@ public final class QuorateStore implements Store {
         workspace.start(words[0], command).awaitSuccess(limit);
     }
 
-    /** How long its last start took until it served every key. */
+    /** Returns the time from the last start until every key was served. */
     public Duration startTime() {
         return Duration.ofNanos(startNanos);
     }
 
-    /** The folder of the cluster, with one for each part in it. */
+    /** Returns the cluster directory, which has one subdirectory per node. */
     public Path data() {
         return data;
     }
 
-    /** Where its controller is reached over HTTP. */
+    /** Returns the controller's HTTP address. */
     public String controller() {
         return http(0);
     }
 
-    /** Where a worker is reached over HTTP. */
+    /** Returns a worker's HTTP address. */
     public String worker(int number) {
         return http(number);
     }
@@ -112,7 +112,7 @@ public final class QuorateStore implements Store {
         return "http://127.0.0.1:" + (port + part);
     }
 
-    /** How many workers it was started with; their numbers begin with 1. */
+    /** Returns the number of workers, which are numbered from 1. */
     public int workers() {
         return workers;
     }
@@ -132,7 +132,7 @@ public final class QuorateStore implements Store {
         return Stream.of(own, form, flags.stream()).flatMap(Function.identity()).toList();
     }
 
-    /** The command of the distribution, whose jars this program uses. */
+    /** Returns the launcher of the distribution on this program's class path. */
     static Path script() {
         try {
             Path jar = Path.of(Main.class
@@ -147,7 +147,7 @@ public final class QuorateStore implements Store {
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
-        throw new IllegalStateException("The distribution is not there: start this with './quorate bench'.");
+        throw new IllegalStateException("The distribution was not found. Run this program with './quorate bench'.");
     }
 
     private WireKind redis() {
@@ -164,17 +164,20 @@ public final class QuorateStore implements Store {
                 .toList());
     }
 
-    /** Connects to the first workers alone, whoever leads; remembers in the same place as all others. */
+    /**
+     * Returns a generator that connects only to the first {@code count} workers. All generators share the acknowledged
+     * writes.
+     */
     public Generator throughFirst(int count) {
         return generator.asking(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
     }
 
-    /** Connects to another cluster, and expects there what was written to this one. */
+    /** Returns a generator that verifies this cluster's writes on another cluster. */
     public Generator through(QuorateStore other) {
         return generator.asking(other.any(REDIS_OFFSET), redis());
     }
 
-    /** Connects to the workers that answer now. */
+    /** Returns a generator that connects to the workers that currently respond. */
     public Generator throughLiving() {
         IntStream living = IntStream.rangeClosed(1, workers)
                 .filter(worker ->
@@ -198,7 +201,7 @@ public final class QuorateStore implements Store {
 
     @Override
     public String version() {
-        return "Quorate " + System.getenv().getOrDefault("QUORATE_COMMIT", "of an unknown commit");
+        return "Quorate " + System.getenv().getOrDefault("QUORATE_COMMIT", "(unknown commit)");
     }
 
     @Override

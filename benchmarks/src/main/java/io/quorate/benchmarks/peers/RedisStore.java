@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Redis, or Valkey: a primary and two replicas, each with a log that is synced before an answer. */
+/** Redis or Valkey: a primary and two replicas, with {@code appendfsync always}. */
 public final class RedisStore implements Store {
     private static final List<Program> PROGRAMS = List.of(
             new Program("Redis", "redis-server", "redis-server"),
@@ -27,7 +27,7 @@ public final class RedisStore implements Store {
     private final Wait wait;
     private final Generator generator;
 
-    /** Starts the servers, which are ready on return. */
+    /** Starts the servers and waits until they are ready. */
     public RedisStore(Workspace workspace) {
         Optional<Program> best =
                 PROGRAMS.stream().filter(RedisStore::hasWaitAof).findFirst();
@@ -58,7 +58,7 @@ public final class RedisStore implements Store {
         return command;
     }
 
-    /** How many replicas have caught up; -1 before the primary answers. */
+    /** Returns the number of online replicas, or -1 if the primary does not respond yet. */
     private static int replicasOnline(int port) {
         String replication = Probe.redis(port, "INFO replication");
         return replication.contains("role:master")
@@ -83,7 +83,7 @@ public final class RedisStore implements Store {
 
     @Override
     public String version() {
-        return "%s, writes answered after `%s`%s"
+        return "%s, writes acknowledged after `%s`%s"
                 .formatted(
                         program.text(),
                         wait.command(),

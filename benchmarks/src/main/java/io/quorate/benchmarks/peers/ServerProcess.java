@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** A server that was started here, with the processes that it has started. */
+/** A server process started by the benchmark, and its descendants. */
 final class ServerProcess implements AutoCloseable {
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 50;
@@ -32,7 +32,7 @@ final class ServerProcess implements AutoCloseable {
     /**
      * Starts a server.
      *
-     * @param folder exists; the server runs in it and its output goes to {@code NAME.log} there
+     * @param folder an existing working directory, which receives the output as {@code NAME.log}
      */
     static ServerProcess start(String name, Path folder, List<String> command) {
         Path log = folder.resolve(name + ".log");
@@ -52,13 +52,13 @@ final class ServerProcess implements AutoCloseable {
     /**
      * Waits until the server is ready.
      *
-     * @throws IllegalStateException when it ends before, or is not ready by then
+     * @throws IllegalStateException if it exits or the timeout expires
      */
     void await(Duration limit, BooleanSupplier ready) {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         while (!ready.getAsBoolean()) {
             if (!process.isAlive()) {
-                throw new IllegalStateException("%s has ended: %s".formatted(name, lastLine()));
+                throw new IllegalStateException("%s exited: %s".formatted(name, lastLine()));
             }
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
                 throw new IllegalStateException(
@@ -67,17 +67,16 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until a command has ended well; throws {@link IllegalStateException} if it does not. */
+    /** Waits for a successful exit, and throws {@link IllegalStateException} otherwise. */
     void awaitSuccess(Duration limit) {
         process.onExit()
                 .completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (process.isAlive() || process.exitValue() != 0) {
-            throw new IllegalStateException("%s has not succeeded: %s".formatted(name, lastLine()));
+            throw new IllegalStateException("%s failed: %s".formatted(name, lastLine()));
         }
     }
 
-    /** Everything that it has printed. */
     String output() {
         try {
             return Files.readString(log, StandardCharsets.UTF_8);
@@ -90,13 +89,13 @@ final class ServerProcess implements AutoCloseable {
         return output().lines().filter(line -> !line.isBlank()).reduce("nothing", (before, line) -> line);
     }
 
-    /** The processes that it consists of now, itself first. */
+    /** Returns the process, followed by its current descendants. */
     List<ProcessHandle> processes() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList();
     }
 
-    /** Ends it in order, or by force when that takes too long, and then whatever it has left behind. */
+    /** Shuts the server down gracefully, or forcibly after a timeout, and then kills any remaining descendants. */
     @Override
     public void close() {
         List<ProcessHandle> own = new ArrayList<>(processes());

@@ -3,18 +3,16 @@ package io.quorate.benchmarks.peers;
 import io.quorate.benchmarks.load.Generator;
 import java.util.List;
 
-/** A store that runs on this machine, in processes that were started for it. */
+/** A store that the benchmark runs on this machine. */
 public interface Store extends AutoCloseable {
-    /** What puts load on it, in the way of the subject; all ways share what they remember. */
+    /** Returns the load generator for a subject. All generators of a store share the acknowledged writes. */
     Generator generator(Subject subject);
 
-    /** All processes of the servers. */
     List<ProcessHandle> processes();
 
-    /** What the program says of its version. */
     String version();
 
-    /** Ends all servers; their data stays. */
+    /** Stops all servers and keeps their data. */
     @Override
     void close();
 }

@@ -2,12 +2,12 @@ package io.quorate.benchmarks.peers;
 
 /** The stores that are compared. */
 public enum StoreKind {
-    /** {@code quorate up}, as people start it: all parts in one process. */
+    /** {@code quorate up} with its defaults: all nodes in one process. */
     QUORATE("`quorate up`"),
     /** {@code quorate up --processes} without further options. */
     PROCESSES("`quorate up --processes`"),
-    /** The same with the JVM's own compilers in place of those that {@code up} chooses for its processes. */
-    TUNED("`quorate up --processes`, tuned by hand"),
+    /** Like {@link #PROCESSES}, with the JVM's default inlining limits instead of the launcher's. */
+    TUNED("`quorate up --processes`, default JVM inlining"),
     ETCD("etcd"),
     REDIS("Redis");
 
@@ -22,7 +22,7 @@ public enum StoreKind {
         return title;
     }
 
-    /** Whether each part is a process; such stores are compared with each other alone. */
+    /** Whether each node is a separate process. Such stores are compared only with each other. */
     public boolean isOfProcesses() {
         return this == PROCESSES || this == TUNED;
     }
@@ -31,7 +31,7 @@ public enum StoreKind {
         return this != ETCD && this != REDIS;
     }
 
-    /** The usual way of asking it. */
+    /** Returns the default access path to this store. */
     public Subject subject() {
         return Subject.valueOf(name());
     }

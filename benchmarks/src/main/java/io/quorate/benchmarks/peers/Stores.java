@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The stores that run at the same time, by their kind. */
+/** The stores that are currently running, by kind. */
 public final class Stores implements AutoCloseable {
-    /** As many as {@code quorate up} starts. */
+    /** The default of {@code quorate up}. */
     private static final int WORKERS = 4;
 
     private static final Timing SLICE = new Timing(Duration.ZERO, Duration.ofSeconds(FirstMinute.SLICE_SECONDS), 0);
@@ -32,8 +32,8 @@ public final class Stores implements AutoCloseable {
     private final Set<String> versions = new LinkedHashSet<>();
 
     /**
-     * @param slices how much of Quorate's first minute is noted
-     * @param events hears in words what goes on
+     * @param slices the number of intervals to measure after Quorate starts
+     * @param events receives progress messages
      */
     public Stores(Workspace workspace, int slices, Consumer<String> events) {
         this.workspace = workspace;
@@ -42,9 +42,9 @@ public final class Stores implements AutoCloseable {
     }
 
     /**
-     * Ends those that run and starts others one after the other, filled with keys.
+     * Stops the running stores, then starts and fills the given ones in order.
      *
-     * @throws IllegalStateException when one cannot be started or filled
+     * @throws IllegalStateException if a store cannot be started or filled
      */
     public void replace(List<StoreKind> kinds) {
         close();
@@ -83,17 +83,17 @@ public final class Stores implements AutoCloseable {
         return new FirstMinute(kind, cluster.startTime().toMillis() / 1e3, perSecond);
     }
 
-    /** One that was started. */
+    /** Returns the running store of a subject. */
     Store of(Subject subject) {
         return Objects.requireNonNull(running.get(subject.store()));
     }
 
-    /** What Quorate did at first, in each way in which it was started. */
+    /** Returns the warm-up measurements of each Quorate configuration. */
     public List<FirstMinute> firstMinutes() {
         return List.copyOf(firstMinutes);
     }
 
-    /** What is wanted of the command line, when it had a cluster to ask. */
+    /** Returns the CLI measurements, or an empty list if {@code quorate up} was not measured. */
     public List<Goal> commandLine() {
         return List.copyOf(commandLine);
     }

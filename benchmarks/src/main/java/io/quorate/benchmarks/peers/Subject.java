@@ -2,13 +2,13 @@ package io.quorate.benchmarks.peers;
 
 import java.util.Locale;
 
-/** A store together with the way in which it is asked. */
+/** A store and the access path through which it is measured. */
 public enum Subject {
     QUORATE(StoreKind.QUORATE, "Quorate, any worker"),
-    LEADER(StoreKind.QUORATE, "Quorate, straight to the leader"),
+    LEADER(StoreKind.QUORATE, "Quorate, direct to the leader"),
     HTTP(StoreKind.QUORATE, "Quorate over HTTP, any worker"),
     PROCESSES(StoreKind.PROCESSES, "Quorate, `up --processes`"),
-    TUNED(StoreKind.TUNED, "Quorate, `up --processes`, tuned by hand"),
+    TUNED(StoreKind.TUNED, "Quorate, `up --processes`, default JVM inlining"),
     ETCD(StoreKind.ETCD, "etcd, any member"),
     REDIS(StoreKind.REDIS, "Redis");
 

@@ -12,32 +12,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Measures the same loads on several stores in turn, round after round: what the machine does beside that strikes all of
- * them alike.
- */
+/** Runs the same workloads on several stores in interleaved rounds, so that background noise affects them equally. */
 public final class Turns {
     private static final Duration SHORT_WARM_UP = Duration.ofSeconds(1);
 
-    /** A JVM compiles anew for a load that it has not seen. */
+    /** Lets the JIT compiler adapt to a new workload. */
     private static final Timing NEW_LOAD = new Timing(Duration.ZERO, Duration.ofSeconds(5), 0);
 
     private final Stores stores;
     private final Consumer<Measurement> heard;
 
-    /**
-     * @param heard is told of each measurement
-     */
+    /** @param heard receives each measurement */
     public Turns(Stores stores, Consumer<Measurement> heard) {
         this.stores = stores;
         this.heard = heard;
     }
 
     /**
-     * Runs the loads of Quorate once without measuring them, and then the rounds.
+     * Warms Quorate up with each workload, then runs the rounds.
      *
-     * @param series whose stores all run
-     * @throws LostWriteException when an acknowledged write is not there
+     * @param series the series to measure; their stores must be running
+     * @throws LostWriteException if an acknowledged write is missing
      */
     public List<Measurement> run(List<Series> series, int rounds, Duration measured) {
         series.stream().filter(one -> one.subject().store().isQuorate()).forEach(one -> measure(one, 0, NEW_LOAD));

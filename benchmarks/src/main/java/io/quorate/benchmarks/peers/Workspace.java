@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the servers of a run have in common: a folder, ports, and an end, which comes also when the run is interrupted.
- * Thread-safe but for the ports.
+ * The directory, ports and processes of a benchmark run. They are cleaned up even if the run is interrupted.
+ * Thread-safe, except for the ports.
  */
 public final class Workspace implements AutoCloseable {
     private final Path folder;
@@ -24,8 +24,8 @@ public final class Workspace implements AutoCloseable {
     private boolean ended;
 
     /**
-     * @param folder for data and logs, on a real disk; removed at the end
-     * @param keys that each store is filled with
+     * @param folder the directory for data and logs, on a real disk; deleted on close
+     * @param keys the number of keys to fill each store with
      */
     public Workspace(Path folder, Content content, int keys) {
         this.folder = folder;
@@ -38,12 +38,10 @@ public final class Workspace implements AutoCloseable {
         return folder;
     }
 
-    /** What keys and values look like. */
     public Content content() {
         return content;
     }
 
-    /** How many keys each store is filled with. */
     public int keys() {
         return keys;
     }
@@ -52,7 +50,7 @@ public final class Workspace implements AutoCloseable {
         return ports;
     }
 
-    /** Starts a server in a new folder of its own. */
+    /** Starts a server in a new subdirectory. */
     synchronized ServerProcess start(String name, List<String> command) {
         if (ended) {
             throw new IllegalStateException("Interrupted.");
@@ -67,7 +65,7 @@ public final class Workspace implements AutoCloseable {
         }
     }
 
-    /** Ends what runs and removes what it has written. */
+    /** Stops all servers and deletes their files. */
     private synchronized void end() {
         if (ended) {
             return;
@@ -89,7 +87,7 @@ public final class Workspace implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
         } catch (IllegalStateException alreadyEnding) {
-            // The hook finds nothing left to end.
+            // The JVM is shutting down, and the hook has nothing left to do.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Stores as processes on this machine: Quorate and those that it is compared with, and what they cost. */
+/** Runs Quorate, etcd and Redis as local processes and measures their resource use. */
 @NullMarked
 package io.quorate.benchmarks.peers;
 

@@ -44,7 +44,7 @@ public record Claim(Series ours, Series theirs, boolean isFloor, double bound) {
         return new Claim(Series.of(ours, load), Series.of(theirs, load), true, bound);
     }
 
-    /** Everything that has to be measured for claims, the same load on all subjects one after the other. */
+    /** Returns the series needed for the selected comparisons, grouped by workload. */
     public static List<Series> series(Predicate<Series> wanted) {
         List<Series> all = ALL.stream()
                 .filter(claim -> wanted.test(claim.ours) && wanted.test(claim.theirs))

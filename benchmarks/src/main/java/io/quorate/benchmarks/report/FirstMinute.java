@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * What somebody gets who has just started a store.
+ * The performance of a store immediately after startup.
  *
- * @param readySeconds from its start until it served every key
- * @param perSecond what {@link #LOAD} had in slices of {@link #SLICE_SECONDS}, the first right after that
+ * @param readySeconds the time until it served every key
+ * @param perSecond the throughput of {@link #LOAD} in consecutive intervals of {@link #SLICE_SECONDS}
  */
 public record FirstMinute(StoreKind kind, double readySeconds, List<Double> perSecond) {
     public static final int SLICE_SECONDS = 6;
@@ -20,12 +20,11 @@ public record FirstMinute(StoreKind kind, double readySeconds, List<Double> perS
         perSecond = List.copyOf(perSecond);
     }
 
-    /** The result in one line. */
     public String text() {
         return String.format(Locale.ROOT, "%s: ready after %.1f s, then ", kind.title(), readySeconds)
                 + perSecond.stream()
                         .map(rate -> String.format(Locale.ROOT, "%,.0f", rate))
                         .collect(Collectors.joining(", "))
-                + " writes/s in slices of " + SLICE_SECONDS + " s";
+                + " writes/s in intervals of " + SLICE_SECONDS + " s";
     }
 }

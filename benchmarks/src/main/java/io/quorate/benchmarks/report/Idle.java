@@ -5,21 +5,21 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * What a cluster that nobody asks for anything costs.
+ * The CPU use of an idle cluster.
  *
- * @param workers beside one controller
- * @param quietSeconds nothing happened for so long before
- * @param seconds it was watched for
- * @param parts what each process took
+ * @param workers the number of workers, in addition to one controller
+ * @param quietSeconds the idle time before the measurement
+ * @param seconds the duration of the measurement
+ * @param parts the CPU use of each process
  */
 public record Idle(int workers, double quietSeconds, double seconds, List<Part> parts) {
     /** The most of a core that a controller and four workers may take, in percent. */
     public static final double MAX_PERCENT = 2;
 
     /**
-     * A process.
+     * The CPU use of one process.
      *
-     * @param isServer whether it is a controller or a worker, not the one that looks after them
+     * @param isServer true for a controller or worker, false for the supervisor
      */
     public record Part(String name, boolean isServer, double percentOfCore) {}
 
@@ -27,7 +27,7 @@ public record Idle(int workers, double quietSeconds, double seconds, List<Part> 
         parts = List.copyOf(parts);
     }
 
-    /** The share of one core that all controllers and workers take together. */
+    /** Returns the CPU use of all controllers and workers, in percent of one core. */
     public double percent() {
         return parts.stream()
                 .filter(Part::isServer)
@@ -41,7 +41,6 @@ public record Idle(int workers, double quietSeconds, double seconds, List<Part> 
                 Locale.ROOT, "A controller and %d idle workers take %.1f %% of a core.", workers, percent());
     }
 
-    /** The result in one line, with every process. */
     public String text() {
         return String.format(
                 Locale.ROOT,

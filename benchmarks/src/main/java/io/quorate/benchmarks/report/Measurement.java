@@ -3,10 +3,10 @@ package io.quorate.benchmarks.report;
 import io.quorate.benchmarks.load.LoadResult;
 
 /**
- * One load on one subject in one round.
+ * One workload on one subject in one round.
  *
- * @param round from 1
- * @param cpuMicros CPU time of all processes of the servers for one operation
- * @param memoryBytes of all processes of the servers, at the end
+ * @param round starts at 1
+ * @param cpuMicros the CPU time of all server processes per operation
+ * @param memoryBytes the memory of all server processes at the end
  */
 public record Measurement(Series series, int round, LoadResult result, double cpuMicros, long memoryBytes) {}

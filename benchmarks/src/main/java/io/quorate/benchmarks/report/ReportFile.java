@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A page of which one region, between two comments, is written by the run that measured it. */
+/** A Markdown file with a generated region between two marker comments. */
 public final class ReportFile {
     static final String BEGIN = "<!-- begin of what 'quorate bench peers --report' writes -->";
     static final String END = "<!-- end of what 'quorate bench peers --report' writes -->";
@@ -17,7 +17,7 @@ public final class ReportFile {
         this.page = page.toAbsolutePath().normalize();
     }
 
-    /** Puts the region's new text in the place of the old. */
+    /** Replaces the generated region with the report. */
     public void write(MarkdownReport report) {
         try {
             String before = Files.exists(page) ? Files.readString(page, StandardCharsets.UTF_8) : "";
@@ -27,7 +27,7 @@ public final class ReportFile {
         }
     }
 
-    /** Replaces the region of a page; a page without one gets it at its end. */
+    /** Replaces the region, or appends one if the text has none. */
     static String replaced(String text, String region) {
         String marked = BEGIN + "\n" + region.strip() + "\n" + END;
         int begin = text.indexOf(BEGIN);

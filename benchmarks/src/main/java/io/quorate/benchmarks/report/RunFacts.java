@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * Under what circumstances a run was made.
+ * The environment and parameters of a run.
  *
- * @param command repeats it
- * @param versions of the stores
+ * @param command the command that repeats the run
+ * @param versions the versions of the stores
  */
 public record RunFacts(
         LocalDate day,

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 
-/** The middle of some numbers, and how far they lie apart. */
+/** The median and range of a sample. */
 public record Summary(double median, double min, double max) {
     /**
      * @param numbers at least one
@@ -17,7 +17,7 @@ public record Summary(double median, double min, double max) {
         return new Summary(median, sorted[0], Arrays.stream(sorted).max().orElse(median));
     }
 
-    /** As {@code median (min–max)}, each in the given form; the median alone when all are alike. */
+    /** Formats as {@code median (min–max)}, or as the median alone if all values are equal. */
     String text(String form) {
         return String.format(Locale.ROOT, min == max ? form : form + " (" + form + "–" + form + ")", median, min, max);
     }

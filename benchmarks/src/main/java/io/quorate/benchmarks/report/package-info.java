@@ -1,4 +1,4 @@
-/** What was measured, as ratios, tables and a plot. Nothing here measures anything. */
+/** Benchmark results and their formatting as text and Markdown. */
 @NullMarked
 package io.quorate.benchmarks.report;
 

@@ -1,17 +1,17 @@
 package io.quorate.benchmarks.wire;
 
-/** Hears of answers, which are told by the number of their request. */
+/** Receives responses, identified by request number. */
 public interface AnswerListener {
     /**
-     * A read or a write was done.
+     * A read or write succeeded.
      *
-     * @param stamp of the value that was read; {@link Content#NO_STAMP} when none was
+     * @param stamp the stamp of the value read, or {@link Content#NO_STAMP}
      */
     void done(long number, long stamp);
 
     /** A read found no such key. */
     void missing(long number);
 
-    /** A request was not done, or nobody knows whether it was. */
+    /** A request failed or has an unknown outcome. */
     void refused(long number, String why);
 }

@@ -6,14 +6,13 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Keys and values as bytes. A key is {@code key-000000000042}; a value begins with its stamp, the number of the write that
- * made it, in 16 hexadecimal digits, so that whoever reads it knows which write it was. Thread-safe.
+ * Generates keys and values. A key looks like {@code key-000000000042}. A value starts with its stamp, the sequence
+ * number of the write as 16 hexadecimal digits, so that a read identifies the write. Thread-safe.
  */
 public final class Content {
-    /** Bytes of a key. */
     public static final int KEY_BYTES = 16;
 
-    /** The fewest bytes of a value. */
+    /** The minimum size of a value. */
     public static final int STAMP_BYTES = 16;
 
     /** No value with a stamp was read. */
@@ -23,8 +22,8 @@ public final class Content {
     private static final int KEY_DIGITS = KEY_BYTES - 4;
     private static final byte[] HEXADECIMAL = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
-    // Values take their bytes from different places of a long random text, so that a store that compresses neighbours
-    // together does not find one value in the other.
+    // Values are taken from different offsets of a long random text, so that block compression finds no repetition
+    // between neighboring values.
     private static final int PLACES_BITS = 20;
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
     private static final byte[] LETTERS =
@@ -33,9 +32,7 @@ public final class Content {
     private final byte[] text;
     private final int restBytes;
 
-    /**
-     * @param valueBytes of every value, at least {@link #STAMP_BYTES}
-     */
+    /** @param valueBytes the size of every value, at least {@link #STAMP_BYTES} */
     public Content(int valueBytes) {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
         restBytes = valueBytes - STAMP_BYTES;
@@ -45,7 +42,6 @@ public final class Content {
         }
     }
 
-    /** Bytes of every value. */
     public int valueBytes() {
         return STAMP_BYTES + restBytes;
     }
@@ -56,7 +52,7 @@ public final class Content {
         digits(out, key, KEY_DIGITS);
     }
 
-    /** Writes what the keys of a hundred begin with. */
+    /** Writes the common prefix of a block of 100 consecutive keys. */
     static void hundred(ByteBuffer out, int hundred) {
         out.put(KEY_BEGIN);
         digits(out, hundred, KEY_DIGITS - 2);
@@ -80,7 +76,7 @@ public final class Content {
         out.put(text, (int) ((stamp * SPREAD) >>> (Long.SIZE - PLACES_BITS)), restBytes);
     }
 
-    /** The stamp of the value that begins there; {@link #NO_STAMP} when it has none. */
+    /** Returns the stamp of the value at {@code begin}, or {@link #NO_STAMP}. */
     public static long stampAt(ByteBuffer in, int begin, int length) {
         if (length < STAMP_BYTES) {
             return NO_STAMP;

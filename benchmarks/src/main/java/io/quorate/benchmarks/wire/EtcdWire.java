@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * etcd's own protocol, gRPC over HTTP/2 without TLS: {@code KV/Put} and linearizable {@code KV/Range}. Each request is a
- * stream of its own, and answers come in any order.
+ * The etcd protocol, gRPC over plaintext HTTP/2: {@code KV/Put} and linearizable {@code KV/Range}. Each request has its
+ * own stream, so responses may arrive in any order.
  */
 public final class EtcdWire implements Wire {
     /** The longest value that fits into one frame together with its key. */
@@ -38,12 +38,10 @@ public final class EtcdWire implements Wire {
     private long windowBytes = INITIAL_WINDOW;
     private long takenBytes;
 
-    /**
-     * @param places a power of two; no two requests on their way have the same number modulo it
-     */
+    /** @param places a power of two; the numbers of requests in flight are distinct modulo this value */
     public EtcdWire(Content content, int places) {
         if (content.valueBytes() > MAX_VALUE_BYTES) {
-            throw new IllegalStateException("Values for etcd have at most " + MAX_VALUE_BYTES + " bytes here.");
+            throw new IllegalStateException("Values for etcd are limited to " + MAX_VALUE_BYTES + " bytes.");
         }
         this.content = content;
         this.receivedBytes = new int[places];
@@ -120,7 +118,7 @@ public final class EtcdWire implements Wire {
         return (int) (written * 2 + 1);
     }
 
-    /** Writes what comes before the message; answers where its frame begins. */
+    /** Writes the HEADERS frame and the start of the DATA frame, and returns the offset of the DATA frame. */
     private int begin(ByteBuffer out, boolean isRead) {
         reads[place(written)] = isRead;
         int begin = out.position();
@@ -186,11 +184,11 @@ public final class EtcdWire implements Wire {
                     ended(number, answers);
                 }
             }
-            case RESET -> answers.refused(number, "etcd gave the request up");
+            case RESET -> answers.refused(number, "etcd reset the stream");
             case SETTINGS -> acknowledge(in, payload, payload, flags, SETTINGS, out);
             case PING -> acknowledge(in, payload, end, flags, PING, out);
             case WINDOW_UPDATE -> windowBytes += stream == 0 ? in.getInt(payload) : 0;
-            case GO_AWAY -> throw new IllegalStateException("etcd ended a connection (GOAWAY)");
+            case GO_AWAY -> throw new IllegalStateException("etcd closed a connection (GOAWAY)");
             default -> {}
         }
     }
@@ -219,11 +217,11 @@ public final class EtcdWire implements Wire {
         }
     }
 
-    /** A refusal has no message, only a status in the last headers. */
+    /** An error response has no message, only a status in the trailers. */
     private void ended(long number, AnswerListener answers) {
         int place = place(number);
         if (receivedBytes[place] < PREFIX_BYTES) {
-            answers.refused(number, "etcd refused the request");
+            answers.refused(number, "etcd rejected the request");
         } else if (stamps[place] == RangeAnswer.NO_KEY) {
             answers.missing(number);
         } else {

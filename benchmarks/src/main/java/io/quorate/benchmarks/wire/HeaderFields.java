@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The header fields of gRPC requests on one connection in the form of HPACK (RFC 7541): the first time in full, from then
- * on by their place in the table that both sides keep, as the libraries of gRPC do it. Not thread-safe.
+ * Encodes the gRPC request headers of one connection with HPACK (RFC 7541): as literals the first time, then as indexes
+ * into the dynamic table, as gRPC libraries do. Not thread-safe.
  */
 final class HeaderFields {
     private static final byte METHOD_POST = (byte) 0x83;
@@ -14,7 +14,7 @@ final class HeaderFields {
     private static final int INDEXED = 0x80;
     private static final int FIRST_OWN_INDEX = 62;
 
-    /** Where the names are in the table that everybody has. */
+    /** Indexes into the static table. */
     private static final int AUTHORITY = 1;
 
     private static final int PATH = 4;
@@ -46,7 +46,7 @@ final class HeaderFields {
         trailers.write(out);
     }
 
-    /** A field that the table gets when it is written first. */
+    /** A field that is added to the dynamic table on first use. */
     private final class Field {
         private final int nameIndex;
         private final byte[] name;

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** HTTP/1.1 as {@code /kv} of a worker has it. An answer has to say its length, as those of workers do. */
+/** The HTTP/1.1 API of a worker at {@code /kv}. Responses must have a Content-Length. */
 public final class HttpWire implements Wire {
     private static final byte[] GET = bytes("GET /kv/");
     private static final byte[] GET_END = bytes(" HTTP/1.1\r\nHost: localhost\r\n\r\n");
@@ -91,7 +91,7 @@ public final class HttpWire implements Wire {
         }
     }
 
-    /** Where the body of the answer begins, whose length is kept; -1 when its headers have not all come. */
+    /** Returns the offset of the body and sets {@code bodyBytes}, or returns -1 if the headers are incomplete. */
     private int bodyOf(ByteBuffer in, int begin) {
         bodyBytes = 0;
         int lineBegin = begin;
@@ -115,7 +115,7 @@ public final class HttpWire implements Wire {
             return false;
         }
         for (int i = 0; i < LENGTH.length; i++) {
-            // Every byte of the name but the dash and the colon is a letter, and these two have the bit anyway.
+            // Setting bit 0x20 lowercases letters; the dash and the colon already have it.
             if ((in.get(begin + i) | 0x20) != LENGTH[i]) {
                 return false;
             }

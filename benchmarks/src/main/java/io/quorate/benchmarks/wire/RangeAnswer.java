@@ -2,11 +2,9 @@ package io.quorate.benchmarks.wire;
 
 import java.nio.ByteBuffer;
 
-/**
- * Finds the first value in an answer of etcd's {@code Range}: field 5 of field 2, in the form of Protocol Buffers. Stateless.
- */
+/** Finds the first value in an etcd {@code Range} response: Protocol Buffers field 5 inside field 2. */
 final class RangeAnswer {
-    /** There is no key in the answer. */
+    /** The response contains no key. */
     static final long NO_KEY = Long.MIN_VALUE;
 
     private static final int KEY_VALUE = 2 << 3 | 2;
@@ -15,7 +13,7 @@ final class RangeAnswer {
 
     private RangeAnswer() {}
 
-    /** The stamp of the first value between the two places; {@link #NO_KEY} when there is none. */
+    /** Returns the stamp of the first value in the range, or {@link #NO_KEY}. */
     static long stamp(ByteBuffer in, int begin, int end) {
         int at = find(in, begin, end, KEY_VALUE);
         if (at < 0) {
@@ -29,7 +27,7 @@ final class RangeAnswer {
         return Content.stampAt(in, text, Math.min(varint(in, value), end - text));
     }
 
-    /** Behind the tag of the first field that has it; -1 when there is none. */
+    /** Returns the offset after the first occurrence of the field tag, or -1. */
     private static int find(ByteBuffer in, int begin, int end, int wanted) {
         int at = begin;
         while (at < end) {

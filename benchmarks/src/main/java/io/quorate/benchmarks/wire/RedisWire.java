@@ -3,7 +3,7 @@ package io.quorate.benchmarks.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Version 2 of the Redis protocol: {@code GET} and {@code SET}, after which the connection may wait for replicas. */
+/** RESP2: {@code GET}, and {@code SET} optionally followed by a wait for replicas. */
 public final class RedisWire implements Wire {
     private static final byte[] GET = bytes("*2\r\n$3\r\nGET\r\n$16\r\n");
     private static final byte[] SET = bytes("*3\r\n$3\r\nSET\r\n$16\r\n");
@@ -58,7 +58,7 @@ public final class RedisWire implements Wire {
 
     @Override
     public void scan(ByteBuffer out, int key, int count) {
-        throw new UnsupportedOperationException("the Redis protocol has no keys in order");
+        throw new UnsupportedOperationException("the Redis protocol has no range scans");
     }
 
     @Override
@@ -102,10 +102,13 @@ public final class RedisWire implements Wire {
         }
     }
 
-    /** A refused {@code SET} that waits has a second answer, which would be taken for that of the next request. */
+    /**
+     * With a wait command, a rejected {@code SET} has a second reply that would be attributed to the next request, so
+     * the run is aborted.
+     */
     private void refused(String why, AnswerListener answers) {
         if (wait != Wait.NOTHING) {
-            throw new IllegalStateException("Redis refused: " + why);
+            throw new IllegalStateException("Redis returned an error: " + why);
         }
         answers.refused(answered++, why);
     }
@@ -116,7 +119,7 @@ public final class RedisWire implements Wire {
         return new String(line, StandardCharsets.UTF_8).strip();
     }
 
-    /** The place behind the line that begins there. */
+    /** Returns the offset after the line that starts at {@code begin}. */
     private static int lineEnd(ByteBuffer in, int begin) {
         for (int at = begin; at < in.limit(); at++) {
             if (in.get(at) == '\n') {

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.wire;
 
 import java.nio.charset.StandardCharsets;
 
-/** What a write to Redis waits for, beside the primary's own disk if it has one. */
+/** The replication guarantee that a Redis write waits for. */
 public enum Wait {
     NOTHING("", 1),
     /** A replica has received it. */
@@ -31,7 +31,7 @@ public enum Wait {
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** How many lines answer a write, with those that answer the command. */
+    /** Returns the number of reply lines per write, including those of the wait command. */
     int answerLines() {
         return answerLines;
     }

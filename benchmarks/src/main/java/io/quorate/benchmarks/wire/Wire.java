@@ -3,37 +3,36 @@ package io.quorate.benchmarks.wire;
 import java.nio.ByteBuffer;
 
 /**
- * One connection's side of a protocol. Requests are numbered from 0 in the order in which they are written. Not
- * thread-safe.
+ * The client side of a protocol on one connection. Requests are numbered from 0 in the order written. Not thread-safe.
  */
 public interface Wire {
-    /** What a client says before its first request. */
+    /** Writes the connection preface, if any. */
     default void greet(ByteBuffer out) {}
 
-    /** Whether the server takes another request now. */
+    /** Whether flow control allows another request. */
     default boolean isOpen() {
         return true;
     }
 
-    /** The most bytes of a request. */
+    /** Returns the maximum size of a request. */
     int requestBytes();
 
-    /** The most bytes that have to come before {@link #read} can take them, in an answer with so many keys. */
+    /** Returns the maximum number of bytes that {@link #read} needs buffered for a response with this many keys. */
     int answerBytes(int keys);
 
-    /** Asks for the value of a key. */
+    /** Writes a read request. */
     void get(ByteBuffer out, int key);
 
-    /** Writes a value that has the stamp. */
+    /** Writes a put request whose value has the given stamp. */
     void put(ByteBuffer out, int key, long stamp);
 
-    /** Asks for so many keys with their values, from the beginning of the hundred in which the key is. */
+    /** Writes a scan of {@code count} keys and values, starting at the key's block of 100. */
     void scan(ByteBuffer out, int key, int count);
 
     /**
-     * Takes every whole answer out of what has come and leaves the rest.
+     * Consumes every complete response in the buffer.
      *
-     * @param out takes what the protocol itself has to say, which is little
+     * @param out receives protocol control frames, which are small
      */
     void read(ByteBuffer in, ByteBuffer out, AnswerListener answers);
 }

@@ -1,5 +1,4 @@
-/** What clients and servers say to each other, as bytes: as little work as it takes, for a load that leaves the machine to
- * the servers. */
+/** Minimal clients for RESP, HTTP and etcd's gRPC, which leave as much CPU as possible to the servers. */
 @NullMarked
 package io.quorate.benchmarks.wire;
 

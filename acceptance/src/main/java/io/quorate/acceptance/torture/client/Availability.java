@@ -15,7 +15,7 @@ public final class Availability {
         }
     }
 
-    /** Takes down a call if it is a write that succeeded. */
+    /** Records the operation if it is a successful write. */
     void add(int partition, Operation done) {
         if (done.result() instanceof Result.Applied) {
             List<Operation> here = successes.get(partition);
@@ -25,11 +25,11 @@ public final class Availability {
         }
     }
 
-    /** Whether a write that was begun after that moment has succeeded. */
+    /** Whether a write that started after {@code nanos} has succeeded. */
     public boolean writtenSince(int partition, long nanos) {
         List<Operation> here = successes.get(partition);
         synchronized (here) {
-            // They end in about the order in which they begin: the latest decide.
+            // Operations are appended roughly in order of completion, so only the newest need to be examined.
             for (int i = here.size() - 1; i >= 0 && here.get(i).endNanos() - nanos > 0; i--) {
                 if (here.get(i).startNanos() - nanos > 0) {
                     return true;
@@ -39,7 +39,10 @@ public final class Availability {
         }
     }
 
-    /** The longest time in between without a write that succeeded; only writes begun after the first moment count. */
+    /**
+     * Returns the longest part of the interval without a successful write. Only writes started within the interval
+     * count.
+     */
     public long longestGapNanos(int partition, long fromNanos, long toNanos) {
         long[] ends;
         List<Operation> here = successes.get(partition);

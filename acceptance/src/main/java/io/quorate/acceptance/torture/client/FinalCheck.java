@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** What has to hold when all is over: every key can be read, and all its replicas hold the same. */
+/** The check at the end of a run: every key is readable, and all its replicas agree. */
 public final class FinalCheck {
     private static final Duration KEY_LIMIT = Duration.ofSeconds(30);
     private static final int READERS = 16;
@@ -42,9 +42,9 @@ public final class FinalCheck {
     }
 
     /**
-     * Reads every key from the cluster, which is recorded, and from each of its replicas.
+     * Reads every key through the cluster (recorded in the history) and from each of its replicas.
      *
-     * @param firstClient the number of the first reader; no client has it or a greater one
+     * @param firstClient the first unused client number
      */
     public void run(Collection<String> keys, int firstClient) {
         standing = view.standing();
@@ -85,7 +85,7 @@ public final class FinalCheck {
         }
     }
 
-    /** What is wrong with a key when it has had time enough. */
+    /** Retries until the replicas of the key agree, and returns the remaining difference on timeout. */
     private Optional<String> difference(int client, String key) {
         String[] wrong = {""};
         ControllerView.await(KEY_LIMIT, () -> {
@@ -104,14 +104,14 @@ public final class FinalCheck {
         String asked = workers.get(Math.floorMod(key.hashCode(), workers.size()));
         Operation read = journal.call(kv, client, asked, key, new Call.Read());
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
-            return key + " cannot be read on a whole cluster";
+            return key + " cannot be read although the cluster is healthy";
         }
         int partition = new Partitioning(cluster.partitions()).of(Bytes.utf8(key));
         Set<String> replicas = standing.replicas().getOrDefault(partition, Set.of());
         for (String worker : replicas) {
             Optional<Result.ReadValue> local = kv.readLocal(worker, key);
             if (local.isEmpty()) {
-                return key + ": " + worker + " does not answer from its replica";
+                return key + ": " + worker + " does not serve a local read";
             }
             if (!local.get().value().equals(value)) {
                 return key + " is " + value + ", the replica of " + worker + " has "

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Looks whether a history in a file is linearizable, key by key, so that every key that is not is named. */
+/** Checks a history file for linearizability, key by key, so that every violating key is reported. */
 public final class HistoryCheck {
     private static final int LINES_AT_A_TIME = 50_000;
     private static final int MAX_EXPLAINED = 5;
@@ -28,7 +28,7 @@ public final class HistoryCheck {
         try {
             return verdict(byKey(file));
         } catch (IOException | MalformedHistoryException e) {
-            throw new IllegalStateException(file + " is no readable history: " + e.getMessage(), e);
+            throw new IllegalStateException(file + " is not a readable history: " + e.getMessage(), e);
         }
     }
 

@@ -3,12 +3,12 @@ package io.quorate.acceptance.torture.client;
 import java.util.List;
 
 /**
- * What a recorded history says.
+ * The result of a linearizability check.
  *
- * @param keys how many keys it is about
- * @param calls how many calls it has
- * @param violations why the history of a key cannot be that of a linearizable store, for each key of which that is so
- * @param undecided the keys whose histories were too tangled to decide within the bounds
+ * @param keys the number of keys in the history
+ * @param calls the number of operations
+ * @param violations an explanation for each key whose history is not linearizable
+ * @param undecided the keys for which the checker reached its step limit
  */
 public record HistoryVerdict(int keys, long calls, List<String> violations, List<String> undecided) {
     public HistoryVerdict {

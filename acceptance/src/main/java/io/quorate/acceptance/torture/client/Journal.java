@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Makes the calls of a run and writes down each of them, as the lines of a history; thread-safe.
+ * Executes operations and appends each to the history file. Thread-safe.
  *
- * <p>Reads that were not answered say nothing and are counted only.
+ * <p>Failed reads carry no information, so they are only counted.
  */
 public final class Journal implements AutoCloseable {
     private final Path file;
@@ -41,17 +41,17 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** Makes a call and waits for its end; a client makes one at a time. */
+    /** Executes an operation synchronously. Each client has at most one in flight. */
     Operation call(KvClient kv, int client, String worker, String key, Call call) {
         return write(client, key, call, () -> kv.call(worker, key, call));
     }
 
-    /** Makes a write that is repeated at the next worker as long as its fate is unknown. */
+    /** Executes an idempotent write, retrying on the next worker while its outcome is unknown. */
     Operation callOnce(KvClient kv, int client, List<String> workers, String key, Call call) {
         return write(client, key, call, () -> kv.callOnce(workers, key, call));
     }
 
-    /** Writes a restore down as a read of every key that was used or that it has; returns how many those are. */
+    /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */
     public int restored(RestoredState state, List<String> used) {
         Set<String> keys = new TreeSet<>(used);
         keys.addAll(state.keys().keySet());
@@ -128,7 +128,7 @@ public final class Journal implements AutoCloseable {
         };
     }
 
-    /** How many calls of each kind ended how. */
+    /** Returns the operation counts by type and outcome. */
     public Map<String, Map<String, Long>> tally() {
         Map<String, Map<String, Long>> sums = new TreeMap<>();
         tally.forEach((call, endings) -> {
@@ -139,7 +139,7 @@ public final class Journal implements AutoCloseable {
         return sums;
     }
 
-    /** Everything is in the file on return. */
+    /** Flushes and closes the history file. */
     @Override
     public void close() {
         try {

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The keys that clients ask for, some of them much more often than others.
+ * The keys that clients use, with a small set of hot keys.
  *
- * <p>A key is used for a bounded number of calls, and fewer when the fate of many is unknown; then another one takes its
- * place. So the history of each stays short enough to be checked. Thread-safe.
+ * <p>A key is retired after a fixed number of operations, or earlier if many have an unknown outcome. This keeps the
+ * history of each key short enough to check. Thread-safe.
  */
 final class KeySpace {
     private static final int SLOTS = 256;
@@ -54,17 +54,17 @@ final class KeySpace {
             return key;
         }
 
-        /** Whether it is a number that is added to, and nothing else. */
+        /** Whether the key is a counter, which is only read and incremented. */
         boolean isCounted() {
             return slot % COUNTED_EVERY == 0;
         }
 
-        /** What was there when a client last heard of it; no better than a guess, so that conditions hold now and then. */
+        /** The version that a client last saw. It may be stale; it only makes some conditional writes succeed. */
         Version lastSeen() {
             return lastSeen;
         }
 
-        /** A call has told what is there. */
+        /** Updates the last seen version from a completed operation. */
         void saw(Operation done) {
             switch (done.result()) {
                 case Result.ReadValue(var _, Optional<Revision> revision) -> lastSeen = version(revision);
@@ -88,12 +88,12 @@ final class KeySpace {
         return new Use(key, slot, generation);
     }
 
-    /** A key for the next call: a hot one for every second. */
+    /** Picks the key for the next operation: a hot key half of the time. */
     Use pick(SplittableRandom random) {
         return slots.get(random.nextInt(random.nextBoolean() ? HOT_SLOTS : SLOTS));
     }
 
-    /** A call has ended. */
+    /** Counts a completed operation, and retires the key when it reaches a limit. */
     void ended(Use use, Result result) {
         int unknown = result instanceof Result.Unknown ? use.unknown.incrementAndGet() : use.unknown.get();
         if (use.calls.incrementAndGet() >= MAX_CALLS || unknown >= MAX_UNKNOWN) {

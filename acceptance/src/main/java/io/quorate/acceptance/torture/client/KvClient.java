@@ -27,9 +27,9 @@ import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls workers over HTTP, and says of each call what its answer promises; thread-safe. */
+/** Sends operations to workers over HTTP and maps each response to the outcome that it guarantees. Thread-safe. */
 public final class KvClient {
-    /** A worker answers within its own REQUEST_TIMEOUT of 2 s if it answers at all. */
+    /** A live worker responds within its REQUEST_TIMEOUT of 2 s. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
 
     private static final Set<Integer> FORESEEN = Set.of(200, 201, 204, 404, 412, 421, 503, 504, 507);
@@ -45,14 +45,14 @@ public final class KvClient {
         this.http = http;
     }
 
-    /** Makes a call and waits for its end; a read that is not answered ends like a write of unknown fate. */
+    /** Executes an operation synchronously. A read without a response has an unknown outcome, like a write. */
     Result call(String worker, String key, Call call) {
         return call(worker, key, call, Optional.empty());
     }
 
     /**
-     * Makes a write and repeats it under one idempotency key, at one worker after the other, until its fate is known or
-     * the workers are used up.
+     * Sends a write with one idempotency key to each worker in turn, until its outcome is known or all workers have
+     * been tried.
      */
     Result callOnce(List<String> workers, String key, Call call) {
         Optional<String> name = Optional.of(UUID.randomUUID().toString());
@@ -124,7 +124,7 @@ public final class KvClient {
         }
     }
 
-    /** Answers that a well-formed request must not get, and how often each came. */
+    /** Returns the counts of responses that a well-formed request must never receive. */
     public Map<String, LongAdder> unforeseen() {
         return Map.copyOf(unforeseen);
     }
@@ -179,7 +179,7 @@ public final class KvClient {
         }
     }
 
-    /** What a worker's own replica of the key holds; empty when it does not answer from one. */
+    /** Reads the key from the worker's local replica. Returns empty if the worker does not serve the read. */
     Optional<Result.ReadValue> readLocal(String worker, String key) {
         HttpRequest request = to(worker, key, "?consistency=local")
                 .header("Accept", "application/octet-stream")

@@ -4,11 +4,10 @@ import io.quorate.simulation.history.Result;
 import java.util.Map;
 
 /**
- * What a restored cluster serves. A mark promises just what a read of every key would, had it begun and ended with the
- * mark. So a restore joins the history as such reads, and is judged with it.
+ * The contents of a restored cluster. A restore point gives the same guarantee as a read of every key over the interval
+ * in which the point was taken, so a restore is added to the history as such reads and checked with it.
  *
- * @param name stands for the client of these reads
- * @param beganNanos when the mark began, by the history's clock
- * @param keys all that it has
+ * @param name the client name of these reads
+ * @param beganNanos the start of the restore point's interval, on the history's clock
  */
 public record RestoredState(String name, long beganNanos, long endedNanos, Map<String, Result.ReadValue> keys) {}

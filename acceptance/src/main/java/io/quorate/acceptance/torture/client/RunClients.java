@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The clients of a run, each on a thread of its own with one call at a time: those that ask for keys of all kinds, and a
- * probe for each partition that writes to it without end, so that it is seen when it is not available.
+ * The clients of a run, each on its own thread with one operation in flight. Regular clients send random operations. In
+ * addition, one probe per partition writes continuously to measure unavailability.
  */
 public final class RunClients implements AutoCloseable {
     private static final long LEAST_PAUSE_MILLIS = 2;
@@ -51,7 +51,7 @@ public final class RunClients implements AutoCloseable {
         this.partitions = partitions;
     }
 
-    /** Starts the clients; what they ask is decided by the seed, when they ask it by the cluster. */
+    /** Starts the clients. The seed determines their operations, but not the timing. */
     public void start(long seed, int clients) {
         SplittableRandom seeds = new SplittableRandom(seed);
         for (int client = 0; client < clients; client++) {
@@ -76,12 +76,14 @@ public final class RunClients implements AutoCloseable {
         }
     }
 
-    /** Clients that are refused wait a little longer; without that they take the CPU from those that start. */
+    /** Clients back off after a failure, so that they do not starve restarting nodes of CPU. */
     private static boolean isAnswered(Operation done) {
         return !(done.result() instanceof Result.NotApplied || done.result() instanceof Result.Unknown);
     }
 
-    /** Makes a call. Some of the writes are repeatable: their client asks the next worker when one does not know. */
+    /**
+     * Executes an operation. Some writes are idempotent and are retried on the next worker if their outcome is unknown.
+     */
     private Operation call(int client, SplittableRandom random, String key, Call call) {
         int first = random.nextInt(workers.size());
         boolean once = !(call instanceof Call.Read) && random.nextInt(100) < REPEATABLE_PERCENT;
@@ -159,19 +161,19 @@ public final class RunClients implements AutoCloseable {
         throw new IllegalStateException("no tag for partition " + partition);
     }
 
-    /** The probes go around these workers from now on: a client whose worker hangs asks another one. */
+    /** Makes the probes avoid these workers, as a real client would avoid an unresponsive worker. */
     public void avoid(Set<String> struck) {
         avoided = Set.copyOf(struck);
     }
 
-    /** Every key that was ever asked for. */
+    /** Returns every key that was used. */
     public List<String> allKeys() {
         Set<String> all = new TreeSet<>(keys.all());
         all.addAll(probeKeys);
         return List.copyOf(all);
     }
 
-    /** Ends the clients after their calls under way. */
+    /** Stops the clients and waits for their operations in flight. */
     @Override
     public void close() {
         stopped = true;

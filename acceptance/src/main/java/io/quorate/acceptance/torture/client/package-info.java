@@ -1,4 +1,4 @@
-/** Clients that use the cluster during a run, the journal of their calls, and the checks of what they were answered. */
+/** The clients of a torture run, their operation history, and the checks of that history. */
 @NullMarked
 package io.quorate.acceptance.torture.client;
 

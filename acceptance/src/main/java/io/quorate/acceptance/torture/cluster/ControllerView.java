@@ -17,7 +17,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the controllers of a run say about it; thread-safe. */
+/** Queries the controllers for the state of the cluster. Thread-safe. */
 public final class ControllerView {
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 100;
@@ -31,7 +31,7 @@ public final class ControllerView {
         this.http = http;
     }
 
-    /** Asks the controllers how the data stands. */
+    /** Returns the partition status from the first controller that responds. */
     public Standing standing() {
         return cluster.controllerIds().stream()
                 .flatMap(id -> get(id, "/partitions").stream())
@@ -40,7 +40,7 @@ public final class ControllerView {
                 .orElse(Standing.UNKNOWN);
     }
 
-    /** The controller that decides, if there is one that can be asked. One that does not decide passes the question on. */
+    /** Returns the active controller, if it is reachable. Standby controllers forward the request. */
     public Optional<String> active() {
         return cluster.controllerIds().stream()
                 .flatMap(id -> get(id, "/health").stream())
@@ -49,7 +49,7 @@ public final class ControllerView {
                 .findFirst();
     }
 
-    /** Asks for a backup; answers whether a controller agreed. */
+    /** Starts a backup and returns whether the controller accepted the request. */
     public boolean startBackup(Map<String, ?> wanted) {
         return active().flatMap(id -> send(to(id, "/admin/backup")
                         .header("Content-Type", "application/json")
@@ -57,7 +57,7 @@ public final class ControllerView {
                 .isPresent();
     }
 
-    /** Up to when the backup can be restored, if a controller knows. */
+    /** Returns the time of the newest restore point, if a controller reports one. */
     public Optional<Instant> newestMoment() {
         return cluster.controllerIds().stream()
                 .flatMap(id -> get(id, "/admin/backup").stream())
@@ -66,7 +66,7 @@ public final class ControllerView {
                 .map(Instant::parse);
     }
 
-    /** How many workers are up, 0 when nobody knows. */
+    /** Returns the number of workers that are up, or 0 if no controller responds. */
     private int workersUp() {
         int up = 0;
         for (JsonNode worker : cluster.controllerIds().stream()
@@ -81,12 +81,14 @@ public final class ControllerView {
         return up;
     }
 
-    /** Waits until every partition has what it should and all workers are up; answers what is missing in the end. */
+    /**
+     * Waits until all partitions are healthy and all workers are up. Returns the remaining problem, or an empty string.
+     */
     public String awaitHealthy(Duration limit) {
         return awaitWhole(limit, cluster.workerIds().size());
     }
 
-    /** Waits until every partition has what it should and at least so many workers are up. */
+    /** Waits until all partitions are healthy and at least {@code workersWanted} workers are up. */
     String awaitWhole(Duration limit, int workersWanted) {
         String[] missing = {""};
         await(limit, () -> {
@@ -98,7 +100,7 @@ public final class ControllerView {
         return missing[0];
     }
 
-    /** Waits for a condition; answers whether it held in time. */
+    /** Polls a condition and returns whether it became true within the limit. */
     public static boolean await(Duration limit, BooleanSupplier condition) {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {

@@ -7,20 +7,20 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What a run is to do.
+ * The parameters of a torture run.
  *
- * @param seed decides which faults strike whom, in which order and for how long, and what the clients ask
- * @param storm how long faults go on; starting, healing and checking come on top
- * @param clients how many ask at a time
- * @param folder the cluster's folder; what an earlier run left in it is removed
- * @param history the file that every call goes to
- * @param faults those that may strike
+ * @param seed determines the faults, their targets, order and duration, and the client operations
+ * @param storm the duration of fault injection, excluding startup, healing and verification
+ * @param clients the number of concurrent clients
+ * @param folder the cluster directory; data of an earlier run is deleted
+ * @param history the history file
+ * @param faults the enabled fault types
  * @param workers at least 4, so that replicas can be replaced
  * @param controllers 1 or 3
  * @param partitions a power of two
- * @param port of the first controller, where the machine has no networks for the run alone
- * @param secure whether clients sign in by TLS, while the cluster is moved from open to secure and back
- * @param restores how many moments of the cluster's backup are restored in the end; 0 for no backup
+ * @param port the HTTP port of the first controller
+ * @param secure whether clients authenticate over TLS while the security mode is switched on and off
+ * @param restores the number of restore points to test at the end; 0 disables the backup
  */
 public record RunPlan(
         long seed,
@@ -39,7 +39,6 @@ public record RunPlan(
         faults = Set.copyOf(faults);
     }
 
-    /** The folder that the cluster backs itself up to. */
     public Path backupTarget() {
         return folder.resolve("backup");
     }

@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The certificates of a run, its administrator, and the cluster's moves from open to secure and back. */
+/** The certificates and administrator of a secure run, and its changes of the security mode. */
 public final class SecureRun {
     private static final Duration LIFE = Duration.ofDays(30);
     private static final String PASSWORD = "of the run";
     private static final long PAUSE_MILLIS = 500;
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
 
-    /** The cluster ends secure, after it has been moved there and back. */
+    /** The sequence of security modes: on, off, and on again. */
     private static final List<String> MOVES = List.of("optional", "required", "optional", "off", "required");
 
     private final Path folder;
@@ -52,7 +52,7 @@ public final class SecureRun {
         }
     }
 
-    /** Makes a process's certificate; answers the settings that belong to it. */
+    /** Issues a node's certificate and returns its security settings. */
     Map<Setting, String> certify(String id, String host) {
         boolean isWorker = id.startsWith("w");
         Path own = folder.resolve(id);
@@ -75,7 +75,7 @@ public final class SecureRun {
         return settings;
     }
 
-    /** Has clients trust the certificates, and sign in when they are asked. */
+    /** Configures a client to trust the CA and to authenticate as the administrator. */
     public HttpClient.Builder signedIn(HttpClient.Builder client) {
         return client.sslContext(CaCertificates.trusted(folder.resolve("c1").resolve("ca.crt")))
                 .authenticator(new Authenticator() {
@@ -86,7 +86,7 @@ public final class SecureRun {
                 });
     }
 
-    /** Moves the cluster from open to secure and back while it is used; returns when it is secure or the time is over. */
+    /** Steps through the security modes under load, spread evenly over the given duration. */
     public void move(TorturedCluster cluster, HttpClient http, Duration howLong, Consumer<String> events) {
         for (int move = 0; move < MOVES.size(); move++) {
             Pause.millis(howLong.toMillis() / (MOVES.size() + 1));

@@ -7,17 +7,16 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How the data of a cluster stands, as its controller says.
+ * The partition status as reported by a controller.
  *
  * @param leaders the leader of each partition that has one
  * @param replicas the workers with a full replica of each partition
- * @param missing what is not as it should be, empty when nothing is
+ * @param missing a description of what is unhealthy; empty if the cluster is healthy
  */
 public record Standing(Map<Integer, String> leaders, Map<Integer, Set<String>> replicas, String missing) {
-    /** The standing when no controller answers. */
-    public static final Standing UNKNOWN = new Standing(Map.of(), Map.of(), "no controller answers");
+    public static final Standing UNKNOWN = new Standing(Map.of(), Map.of(), "no controller responds");
 
-    /** Reads {@code GET /partitions}. */
+    /** Parses the response of {@code GET /partitions}. */
     static Standing of(JsonNode document, int partitions) {
         Map<Integer, String> leaders = new TreeMap<>();
         Map<Integer, Set<String>> replicas = new TreeMap<>();
@@ -57,12 +56,12 @@ public record Standing(Map<Integer, String> leaders, Map<Integer, Set<String>> r
         return text.toString();
     }
 
-    /** Whether every partition has its leader and all its replicas, and nothing moves. */
+    /** Whether every partition has a leader and all its replicas, and no replica is moving. */
     public boolean isWhole() {
         return missing.isEmpty();
     }
 
-    /** The partitions that one of these leads. */
+    /** Returns the partitions led by any of these workers. */
     public Set<Integer> ledBy(Set<String> workers) {
         Set<Integer> led = new TreeSet<>();
         leaders.forEach((partition, leader) -> {

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a run does to a cluster. */
+/** The types of injected faults. */
 public enum StrikeKind {
     /** A worker is killed and started again, at once or after its replicas have been replaced. */
     KILL,
-    /** All processes are killed at once and started again. */
+    /** All nodes are killed at once and restarted. */
     KILL_ALL,
     /** The active controller is killed and started again. */
     KILL_CONTROLLER,
@@ -16,17 +16,17 @@ public enum StrikeKind {
     PAUSE,
     /** A controller is suspended for a while. */
     PAUSE_CONTROLLER,
-    /** A worker is killed and started again on an empty data folder. */
+    /** A worker is killed and restarted with an empty data directory. */
     LOSE_DISK,
-    /** A worker comes back on a snapshot of its disk, while the only other copy of the writes since then is away. */
+    /** A worker restarts from a snapshot of its disk while the only other replica with the later writes is down. */
     OLD_DISK,
-    /** A worker is stopped in order and started again. */
+    /** A worker is shut down gracefully and restarted. */
     RESTART,
-    /** Packets between some of the processes get lost, in one direction or both. */
+    /** A network partition between some nodes, in one direction or both. */
     CUT,
     /** The disk of a worker fills up and is freed again. */
     FILL_DISK,
-    /** The folder of the backup is gone for a while. */
+    /** The backup directory is temporarily unavailable. */
     TARGET_AWAY;
 
     /** The name on the command line. */

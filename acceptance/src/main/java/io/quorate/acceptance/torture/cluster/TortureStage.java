@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What a run needs of the machine: the network, the small disk, the processes; all gone on return from {@link #close}. */
+/** The machine resources of a run: the network, the small disk and the processes. {@link #close} releases them all. */
 public final class TortureStage implements AutoCloseable {
     private final Map<StrikeKind, String> notMade = new LinkedHashMap<>();
     private final Network network;
@@ -69,7 +69,7 @@ public final class TortureStage implements AutoCloseable {
         return workers.getLast();
     }
 
-    /** The kinds of faults that this machine does not allow, each with the reason. */
+    /** Returns the fault types that this machine does not support, with the reasons. */
     public Map<StrikeKind, String> notMade() {
         return Map.copyOf(notMade);
     }
@@ -86,7 +86,7 @@ public final class TortureStage implements AutoCloseable {
         return cluster;
     }
 
-    /** Takes back every fault that may still be there. */
+    /** Undoes every fault that may still be active. */
     public void heal() {
         network.heal();
         smallDisk.ifPresent(SmallDisk::free);

@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The processes of a run. */
+/** The node processes of a run. */
 public final class TorturedCluster implements AutoCloseable {
     static final int REPLICAS = 3;
     static final int WRITE_QUORUM = 2;
-    /** Less than this free and a worker takes no new values. */
+    /** A worker with less free space than this rejects new values. */
     public static final long DISK_RESERVE_BYTES = 48L << 20;
 
     private static final int PEER_DISTANCE = 1_000;
@@ -34,8 +34,8 @@ public final class TorturedCluster implements AutoCloseable {
     private final Map<String, TorturedPart> parts = new LinkedHashMap<>();
 
     /**
-     * @param onSmallDisk the worker whose data is in the folder of {@link #smallDisk}
-     * @param endedByItself is told when a process ends and nobody wanted that
+     * @param onSmallDisk the worker whose data is under {@link #smallDisk}
+     * @param endedByItself called when a process exits unexpectedly
      */
     TorturedCluster(RunPlan plan, Network network, Optional<String> onSmallDisk, Consumer<String> endedByItself) {
         this.plan = plan;
@@ -103,12 +103,11 @@ public final class TorturedCluster implements AutoCloseable {
                         .toList()));
     }
 
-    /** Where clients reach a process. */
+    /** Returns the URL at which clients reach a node. */
     public String address(String id) {
         return secure.isPresent() ? advertised(id).replace("http:", "https:") : advertised(id);
     }
 
-    /** What makes a run secure, if it is to be. */
     public Optional<SecureRun> secure() {
         return secure;
     }
@@ -117,7 +116,6 @@ public final class TorturedCluster implements AutoCloseable {
         return "http://" + network.host(id) + ":" + partPlan(id).httpPort();
     }
 
-    /** The process of that id. */
     public TorturedPart part(String id) {
         TorturedPart part = parts.get(id);
         if (part == null) {
@@ -146,18 +144,18 @@ public final class TorturedCluster implements AutoCloseable {
         return plan.partitions();
     }
 
-    /** Starts all that do not run. */
+    /** Starts every node that is not running. */
     public void startAll() {
         parts.values().forEach(TorturedPart::start);
     }
 
-    /** Ends all at once with SIGKILL; they are gone on return. */
+    /** Sends SIGKILL to all nodes at once and waits for them to exit. */
     public void killAll() {
         parts.values().forEach(TorturedPart::beginKill);
         parts.values().forEach(TorturedPart::kill);
     }
 
-    /** Ends all for good. */
+    /** Kills all nodes and prevents restarts. */
     @Override
     public void close() {
         parts.values().forEach(TorturedPart::beginEnd);

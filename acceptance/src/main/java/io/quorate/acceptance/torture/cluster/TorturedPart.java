@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A controller or worker of the run as a process, which only ever signals the process that it started itself. */
+/** A controller or worker process. This class signals only the process that it started. */
 public final class TorturedPart {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
-    /** A process that cannot go on has this long to close what it has open. */
+    /** The time that a failing process has to close its resources and exit. */
     private static final Duration ENDING_LIMIT = Duration.ofSeconds(15);
 
     private static final String SNAPSHOT = "snapshot";
@@ -39,10 +39,10 @@ public final class TorturedPart {
     private boolean over;
 
     /**
-     * @param folder for its log and for {@code process.json}
-     * @param data its data folder
-     * @param command what starts it; the process that it makes is the part itself
-     * @param endedByItself is told when it ends and nobody wanted that
+     * @param folder the directory for the log and {@code process.json}
+     * @param data the data directory
+     * @param command must exec the node, so that the process ID is the node's
+     * @param endedByItself called when the process exits unexpectedly
      */
     TorturedPart(String id, Path folder, Path data, List<String> command, Consumer<String> endedByItself) {
         this.id = id;
@@ -60,7 +60,7 @@ public final class TorturedPart {
         return id.startsWith("w");
     }
 
-    /** Starts the process, unless it runs. */
+    /** Starts the process unless it is running. */
     public synchronized void start() {
         if (over || isRunning()) {
             return;
@@ -100,11 +100,11 @@ public final class TorturedPart {
                 start();
                 return;
             }
-            // It is told once.
+            // Report the exit only once.
             endWanted = true;
         }
         endedByItself.accept(
-                id + " ended by itself with exit code " + which.exitValue() + "; its log ends with: " + lastLine());
+                id + " exited unexpectedly with code " + which.exitValue() + "; last log line: " + lastLine());
     }
 
     synchronized boolean isRunning() {
@@ -112,7 +112,7 @@ public final class TorturedPart {
         return current != null && current.isAlive();
     }
 
-    /** Sends SIGKILL; the process may still be ending on return. */
+    /** Sends SIGKILL without waiting for the exit. */
     synchronized void beginKill() {
         Process current = process;
         if (current != null) {
@@ -121,19 +121,19 @@ public final class TorturedPart {
         }
     }
 
-    /** Begins to end it with SIGKILL, for good. */
+    /** Sends SIGKILL and prevents restarts. */
     synchronized void beginEnd() {
         over = true;
         beginKill();
     }
 
-    /** Sends SIGKILL; the process is gone on return. */
+    /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         beginKill();
         awaitEnd(KILL_LIMIT);
     }
 
-    /** Stops the process in order and answers whether it ended in time. */
+    /** Shuts the process down gracefully and returns whether it exited in time. */
     public boolean stop() {
         Optional<NodeProcess> running = current();
         synchronized (this) {
@@ -153,12 +153,12 @@ public final class TorturedPart {
         current().ifPresent(each -> signal(each, Signals.Signal.CONT));
     }
 
-    /** Its end, from now on, is not its fault. */
+    /** Allows the process to exit without causing a violation. */
     public synchronized void excuseEnd() {
         endExcused = true;
     }
 
-    /** What excused its end is over: it is started if it has ended, or when what it is doing now has ended it. */
+    /** Ends the period in which an exit is allowed. The process is restarted if it has exited or does so shortly. */
     public synchronized void startAfterExcuse() {
         endExcused = false;
         excusedUntilNanos = System.nanoTime() + ENDING_LIMIT.toNanos();
@@ -174,7 +174,7 @@ public final class TorturedPart {
         try {
             Signals.send(process, signal);
         } catch (CommandFailedException ended) {
-            // Whoever waits for it sees that it is gone.
+            // The process has already exited, which the caller will notice.
         }
     }
 
@@ -191,7 +191,7 @@ public final class TorturedPart {
         }
     }
 
-    /** Deletes the data of a process that does not run. */
+    /** Deletes the data directory's contents. The process must be stopped. */
     public void loseDisk() {
         try {
             Leftovers.deleteAllIn(data);
@@ -200,7 +200,7 @@ public final class TorturedPart {
         }
     }
 
-    /** Copies the data folder while the process is stopped, as a volume snapshot would see it. */
+    /** Copies the data directory while the process is suspended, like a volume snapshot. */
     public void snapshotDisk() {
         pause();
         try {
@@ -212,7 +212,7 @@ public final class TorturedPart {
         }
     }
 
-    /** Replaces the data folder with the snapshot, which is used up; the process has ended. */
+    /** Replaces the data directory with the snapshot and deletes the snapshot. The process must be stopped. */
     public void restoreDisk() {
         loseDisk();
         try {
@@ -235,7 +235,7 @@ public final class TorturedPart {
                     .toList();
             return lines.isEmpty() ? "nothing" : lines.getLast();
         } catch (IOException unreadable) {
-            return "nothing readable";
+            return "(unreadable)";
         }
     }
 }

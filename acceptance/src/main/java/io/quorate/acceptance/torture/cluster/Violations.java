@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a run has found to be wrong; thread-safe. */
+/** Collects the violations of a run. Thread-safe. */
 public final class Violations {
     private final Consumer<String> events;
     private final List<String> violations = new ArrayList<>();
 
-    /** @param events hears of each at once */
+    /** @param events receives each violation immediately */
     public Violations(Consumer<String> events) {
         this.events = events;
     }
 
-    /** Something that Quorate promises did not hold. */
+    /** Records a violated guarantee. */
     public void violation(String what) {
         synchronized (violations) {
             violations.add(what);

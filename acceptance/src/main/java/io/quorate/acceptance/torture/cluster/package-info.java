@@ -1,4 +1,4 @@
-/** The processes of a run, where they run, and how their controllers say that the data stands. */
+/** The node processes of a torture run, and the cluster status reported by their controllers. */
 @NullMarked
 package io.quorate.acceptance.torture.cluster;
 

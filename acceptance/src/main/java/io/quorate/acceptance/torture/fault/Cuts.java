@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Cuts the network between processes. */
+/** Injects network partitions. */
 final class Cuts {
     private final TorturedCluster cluster;
     private final Network network;
@@ -20,9 +20,9 @@ final class Cuts {
         this.network = network;
     }
 
-    /** Which packets get lost. */
+    /** The direction in which packets are dropped. */
     private enum Direction {
-        BOTH("both ways"),
+        BOTH("both directions"),
         OUT("outwards"),
         IN("inwards");
 
@@ -34,10 +34,10 @@ final class Cuts {
     }
 
     /**
-     * Cuts a process from some of the others.
+     * Isolates a node from some of the others.
      *
-     * @param worker the one that is cut unless it is the controller's turn
-     * @param controller another candidate
+     * @param worker the usual target
+     * @param controller the target in one case out of five, if there are several controllers
      */
     Strike begin(SplittableRandom random, TorturedPart worker, TorturedPart controller) {
         boolean controllersTurn = cluster.controllerIds().size() > 1 && random.nextInt(5) == 0;
@@ -64,9 +64,9 @@ final class Cuts {
         }
     }
 
-    /** Whom a process is cut from. */
+    /** The nodes that the target is isolated from. */
     private record Others(String words, List<String> ids) {
-        /** The other processes that a cut strikes: of a pair, both miss the other one. */
+        /** Returns the affected nodes. A partition between two nodes affects both. */
         Set<String> struckToo(String victim) {
             Set<String> struck = new TreeSet<>(Set.of(victim));
             if (ids.size() == 1) {

@@ -23,9 +23,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Faults one after the other, each kind as often as the others, with calm in between; now and then two at once. */
+/**
+ * Injects faults one after another, each type equally often, with quiet periods in between. Occasionally two faults
+ * overlap.
+ */
 public final class Storm {
-    /** How long a cluster may take to be whole after everything has been healed. */
+    /** The time that the cluster may take to become healthy after all faults have ended. */
     public static final Duration HEALTHY_LIMIT = Duration.ofSeconds(90);
 
     private static final Duration WRITES_LIMIT = Duration.ofSeconds(20);
@@ -33,7 +36,7 @@ public final class Storm {
     private static final long MOST_CALM_MILLIS = 2_500;
     private static final int ONE_OF_SO_MANY_IS_DOUBLE = 4;
 
-    /** Those that leave every disk as it is, so that two of them do no harm. */
+    /** The faults that may overlap. They leave all disks intact, so two of them cannot lose data. */
     private static final Set<StrikeKind> DOUBLE = EnumSet.of(
             StrikeKind.KILL,
             StrikeKind.KILL_CONTROLLER,
@@ -71,7 +74,7 @@ public final class Storm {
         this.events = events;
     }
 
-    /** Strikes until the time is over, or until the cluster does not heal. */
+    /** Injects faults until the time is up or the cluster fails to recover. */
     public void rage(long seed, Duration howLong) {
         SplittableRandom seeds = new SplittableRandom(seed);
         Deque<StrikeKind> next = new ArrayDeque<>();
@@ -89,7 +92,7 @@ public final class Storm {
         }
     }
 
-    /** One fault or two from their beginning until the cluster is whole again; answers whether it is. */
+    /** Injects one or two faults and returns whether the cluster became healthy afterwards. */
     private boolean strike(StrikeKind kind, SplittableRandom random) {
         Standing before = view.standing();
         Strike first = faults.begin(kind, random, Set.of());
@@ -103,7 +106,8 @@ public final class Storm {
         String missing = view.awaitHealthy(HEALTHY_LIMIT);
         workload.avoid(Set.of());
         if (!missing.isEmpty()) {
-            findings.violation("not whole " + HEALTHY_LIMIT.toSeconds() + " s after the end of '" + first.what() + "'"
+            findings.violation("the cluster is not healthy " + HEALTHY_LIMIT.toSeconds() + " s after the end of '"
+                    + first.what() + "'"
                     + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + missing);
         }
         long wholeNanos = System.nanoTime();
@@ -114,7 +118,7 @@ public final class Storm {
         return missing.isEmpty();
     }
 
-    /** Waits until each fault has lasted as long as it should, then mends it. */
+    /** Holds each fault for its duration, then undoes it. */
     private static void lastAndHeal(Strike first, Optional<Strike> second) {
         Optional<Thread> other = second.map(strike -> Thread.ofVirtual().start(() -> lastAndHeal(strike)));
         lastAndHeal(first);
@@ -149,7 +153,10 @@ public final class Storm {
         return Optional.of(second);
     }
 
-    /** The partitions that a struck worker led; with a controller or all processes struck, all of them. */
+    /**
+     * Returns the partitions led by an affected worker, or all partitions if the fault affects a controller or every
+     * node.
+     */
     private Set<Integer> affected(Standing before, Strike first, Optional<Strike> second) {
         Set<String> struck =
                 second.map(other -> union(first.struck(), other.struck())).orElse(first.struck());
@@ -171,8 +178,8 @@ public final class Storm {
             findings.violation("no write to partitions "
                     + affected.stream()
                             .filter(partition -> !availability.writtenSince(partition, sinceNanos))
-                            .toList()
-                    + " succeeded within " + WRITES_LIMIT.toSeconds() + " s on a whole cluster");
+                            .toList() + " succeeded within " + WRITES_LIMIT.toSeconds()
+                    + " s although the cluster is healthy");
         }
     }
 
@@ -196,7 +203,7 @@ public final class Storm {
                 gaps);
     }
 
-    /** The faults that have struck so far. */
+    /** Returns the faults injected so far. */
     public List<StrikeReport> strikes() {
         synchronized (strikes) {
             return List.copyOf(strikes);

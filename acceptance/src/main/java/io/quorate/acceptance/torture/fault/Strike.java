@@ -4,16 +4,16 @@ import io.quorate.acceptance.torture.cluster.StrikeKind;
 import java.util.Set;
 
 /**
- * A fault that is under way.
+ * An active fault.
  *
- * @param what for the report: whom it strikes and how
- * @param struck the processes that it strikes
- * @param fromNanos when it began, or {@link #FROM_HEAL}
- * @param hold returns when it has lasted long enough
- * @param heal ends it
+ * @param what the description for the report
+ * @param struck the affected nodes
+ * @param fromNanos the start time, or {@link #FROM_HEAL}
+ * @param hold blocks for the duration of the fault
+ * @param heal undoes the fault
  */
 record Strike(StrikeKind kind, String what, Set<String> struck, long fromNanos, Runnable hold, Runnable heal) {
-    /** Nothing can answer before it is healed. */
+    /** Measures unavailability from the end of the fault, because no node can respond before then. */
     static final long FROM_HEAL = Long.MIN_VALUE;
 
     Strike {

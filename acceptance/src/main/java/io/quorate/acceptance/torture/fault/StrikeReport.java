@@ -3,14 +3,14 @@ package io.quorate.acceptance.torture.fault;
 import java.util.Map;
 
 /**
- * What a fault did.
+ * The effect of an injected fault.
  *
- * @param kind the fault's, or {@link #TWO_AT_ONCE}
- * @param what whom it struck and how
- * @param lastedMillis from its beginning until it was healed
- * @param wholeAfterMillis from then until every partition had all its replicas
- * @param unavailableMillis for each partition that it affected, the longest time without a write that succeeded, from
- *     the beginning until the cluster was whole and written to again
+ * @param kind the fault type, or {@link #TWO_AT_ONCE}
+ * @param what the description
+ * @param lastedMillis the duration of the fault
+ * @param wholeAfterMillis the time from the end of the fault until every partition was fully replicated
+ * @param unavailableMillis per affected partition, the longest time without a successful write between the start of the
+ *     fault and recovery
  */
 public record StrikeReport(
         String kind, String what, long lastedMillis, long wholeAfterMillis, Map<Integer, Long> unavailableMillis) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Begins faults of each kind. */
+/** Injects faults of each type. */
 public final class Strikes {
     private static final Duration REPLACED_LIMIT = Duration.ofSeconds(40);
     private static final long LEFT_ON_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
@@ -45,10 +45,10 @@ public final class Strikes {
     }
 
     /**
-     * Begins a fault.
+     * Injects a fault.
      *
-     * @param random decides whom it strikes and for how long
-     * @param spared whom it must not strike
+     * @param random determines the target and the duration
+     * @param spared nodes that must not be targeted
      */
     Strike begin(StrikeKind kind, SplittableRandom random, Set<String> spared) {
         return switch (kind) {
@@ -181,7 +181,7 @@ public final class Strikes {
             behind.start();
             Pause.millis(millis);
         };
-        String what = "%s on a snapshot of its disk, with %s behind and %s away"
+        String what = "%s restored from a disk snapshot, with %s lagging and %s down"
                 .formatted(restored.id(), behind.id(), current.id());
         return new Strike(
                 StrikeKind.OLD_DISK,
@@ -196,11 +196,11 @@ public final class Strikes {
         long millis = random.nextLong(0, 3_000);
         long from = System.nanoTime();
         if (!worker.stop()) {
-            findings.violation(worker.id() + " did not end in order when it was told to");
+            findings.violation(worker.id() + " did not shut down gracefully in time");
         }
         return new Strike(
                 StrikeKind.RESTART,
-                "orderly stop of " + worker.id() + lasts(millis),
+                "graceful shutdown of " + worker.id() + lasts(millis),
                 Set.of(worker.id()),
                 from,
                 lasting(millis),
@@ -216,7 +216,7 @@ public final class Strikes {
             worker.excuseEnd();
         }
         disk.fill(toTheBrim ? 0 : LEFT_ON_DISK_BYTES);
-        String how = toTheBrim ? " full to the brim" : " fuller than its reserve allows";
+        String how = toTheBrim ? " completely full" : " filled beyond its reserve";
         return new Strike(
                 StrikeKind.FILL_DISK,
                 "disk of " + worker.id() + how + lasts(millis),
@@ -236,7 +236,7 @@ public final class Strikes {
         move(target, away);
         return new Strike(
                 StrikeKind.TARGET_AWAY,
-                "the backup's target away" + lasts(millis),
+                "backup target unavailable" + lasts(millis),
                 Set.of(),
                 System.nanoTime(),
                 lasting(millis),

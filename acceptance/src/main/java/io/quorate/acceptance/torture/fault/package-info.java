@@ -1,4 +1,7 @@
-/** The faults: {@link io.quorate.acceptance.torture.fault.Storm} makes one after the other, each until the cluster is whole. */
+/**
+ * Fault injection. {@link io.quorate.acceptance.torture.fault.Storm} schedules the faults and waits for recovery after
+ * each.
+ */
 @NullMarked
 package io.quorate.acceptance.torture.fault;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Removes what runs that were killed have left: processes, namespaces, mounts, and the data in the folder. */
+/** Cleans up after killed runs: processes, network namespaces, mounts and the data in the run directory. */
 public final class Leftovers {
     private static final Path MOUNTS = Path.of("/proc/mounts");
     private static final Path NAMESPACES = Path.of("/var/run/netns");
@@ -25,7 +25,7 @@ public final class Leftovers {
 
     private Leftovers() {}
 
-    /** Removes what the earlier runs have left, and makes the folder this run's own. */
+    /** Cleans up after earlier runs and claims the directory for this run. */
     public static void remove(Path folder) {
         try {
             if (Files.exists(folder.resolve(MARK))) {
@@ -45,7 +45,7 @@ public final class Leftovers {
         }
     }
 
-    /** The run has left nothing but its folder. */
+    /** Marks the run as finished and cleaned up. */
     public static void none(Path folder) {
         try {
             Files.writeString(folder.resolve(MARK), ENDED + "\n");
@@ -57,8 +57,8 @@ public final class Leftovers {
     private static void refuseIfInUse(Path folder) throws IOException {
         String owner = Files.readString(folder.resolve(MARK)).strip();
         if (!owner.equals(ENDED) && !new RunTag(Long.parseLong(owner)).isOver()) {
-            throw new IllegalStateException("Process " + owner + " runs in " + folder
-                    + ": wait for its end, or name another folder with --data.");
+            throw new IllegalStateException("Process " + owner + " is using " + folder
+                    + ". Wait for it to exit, or choose another directory with --data.");
         }
     }
 
@@ -76,7 +76,7 @@ public final class Leftovers {
         }
     }
 
-    /** Whoever runs in a namespace of a run was started by that run. */
+    /** Every process in a run's namespace was started by that run, so it is safe to kill. */
     private static void removeNamespaces() throws IOException {
         for (Path each : Files.isDirectory(NAMESPACES) ? children(NAMESPACES) : List.<Path>of()) {
             String name = String.valueOf(each.getFileName());
@@ -108,19 +108,19 @@ public final class Leftovers {
         }
     }
 
-    /** Only a folder that a run made is emptied. */
+    /** Empties the directory, but only if a torture run created it. */
     private static void emptied(Path folder) throws IOException {
         if (!Files.isDirectory(folder) || children(folder).isEmpty()) {
             return;
         }
         if (!Files.exists(folder.resolve(MARK))) {
             throw new IllegalStateException(
-                    folder + " holds something that is not of a torture run: name another folder with --data.");
+                    folder + " contains files that are not from a torture run. Choose another directory with --data.");
         }
         deleteAllIn(folder);
     }
 
-    /** Deletes everything in a folder, and leaves the folder. */
+    /** Deletes the contents of a directory. */
     public static void deleteAllIn(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
@@ -152,7 +152,7 @@ public final class Leftovers {
         }
     }
 
-    /** Copies everything in a folder into another one, which is empty. */
+    /** Copies the contents of a directory into an empty directory. */
     public static void copyAllIn(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.skip(1).toList()) {

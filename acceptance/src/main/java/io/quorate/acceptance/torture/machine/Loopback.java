@@ -2,7 +2,7 @@ package io.quorate.acceptance.torture.machine;
 
 import java.util.List;
 
-/** All processes share the machine's loopback address, so nothing can be kept from one of them. */
+/** A network in which all nodes share the loopback address. It does not support network partitions. */
 public final class Loopback implements Network {
     @Override
     public String host(String id) {
@@ -21,7 +21,7 @@ public final class Loopback implements Network {
 
     @Override
     public void cut(String from, String to) {
-        throw new IllegalStateException("cut " + from + " from " + to + ": not on the loopback address");
+        throw new IllegalStateException("Cannot partition " + from + " from " + to + " on the loopback network.");
     }
 
     @Override

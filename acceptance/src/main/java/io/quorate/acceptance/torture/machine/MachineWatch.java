@@ -3,7 +3,7 @@ package io.quorate.acceptance.torture.machine;
 import io.quorate.cli.Pause;
 import java.util.concurrent.TimeUnit;
 
-/** Notices when the machine gives this process no time: then it gives the cluster none either. */
+/** Detects scheduling stalls of this process, which indicate that the cluster was stalled too. */
 public final class MachineWatch implements AutoCloseable {
     private static final long STEP_MILLIS = 20;
 
@@ -29,7 +29,7 @@ public final class MachineWatch implements AutoCloseable {
         }
     }
 
-    /** The longest time so far by which it woke up too late. */
+    /** Returns the longest wake-up delay so far. */
     public long longestPauseMillis() {
         return TimeUnit.NANOSECONDS.toMillis(longestNanos);
     }

@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A network namespace of Linux for each process, joined by a bridge that the clients reach too. The bridge stands in a
- * namespace of its own, where the packet filter of the machine, as Docker sets it up for instance, does not see it.
+ * One Linux network namespace per node, connected by a bridge that the clients also reach. The bridge has its own
+ * namespace, so the host's packet filter (such as Docker's rules) does not apply to it.
  *
- * <p>A cut is a wrong hardware address in the sender's table of neighbours: its packets leave and nobody takes them, as
- * with a broken cable. That works for one direction alone and for connections that are open, and needs no packet filter.
+ * <p>A network partition is a wrong MAC address in the sender's neighbor table: packets are sent but never received, as
+ * with a broken cable. This works in a single direction and on established connections, and needs no packet filter.
  */
 public final class Namespaces implements Network {
     private static final String NOBODY = "02:00:00:00:00:99";
@@ -44,7 +44,7 @@ public final class Namespaces implements Network {
         }
     }
 
-    /** Why this machine has none; empty when it may have. */
+    /** Returns the reason why namespaces are unavailable, or empty if they may be available. */
     public static Optional<String> missing() {
         if (!SystemCommand.isRoot()) {
             return Optional.of("network namespaces need root");
@@ -57,7 +57,7 @@ public final class Namespaces implements Network {
         return Optional.empty();
     }
 
-    /** Makes them; throws {@link IllegalStateException} with the reason when the machine refuses, and leaves nothing. */
+    /** Creates the namespaces. On failure, cleans up and throws {@link IllegalStateException}. */
     public static Namespaces make(RunTag tag, List<String> ids) {
         Namespaces made = new Namespaces(tag, freePrefix(), ids);
         boolean whole = false;
@@ -95,16 +95,16 @@ public final class Namespaces implements Network {
         hosts.values().forEach(Namespaces::mustReach);
     }
 
-    /** Fails unless the host answers; one that refuses a connection is reached, too. */
+    /** Fails unless the host is reachable. A refused connection counts as reachable. */
     private static void mustReach(String host) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, CLOSED_PORT), REACH_LIMIT_MILLIS);
         } catch (ConnectException refused) {
             if (!String.valueOf(refused.getMessage()).contains("refused")) {
-                throw new IllegalStateException("a namespace is not reached: " + refused.getMessage(), refused);
+                throw new IllegalStateException("a namespace is unreachable: " + refused.getMessage(), refused);
             }
         } catch (IOException e) {
-            throw new IllegalStateException("a namespace is not reached: " + e.getMessage(), e);
+            throw new IllegalStateException("a namespace is unreachable: " + e.getMessage(), e);
         }
     }
 
@@ -123,7 +123,7 @@ public final class Namespaces implements Network {
                 return candidate;
             }
         }
-        throw new IllegalStateException("all networks in " + NETWORK + "0.0/16 are taken");
+        throw new IllegalStateException("all subnets of " + NETWORK + "0.0/16 are in use");
     }
 
     @Override
@@ -176,7 +176,7 @@ public final class Namespaces implements Network {
 
     @Override
     public void close() {
-        // A namespace outlives its name as long as a connection in it has not ended: its interface does not.
+        // A deleted namespace lingers while it has open connections, so delete its interface explicitly.
         hosts.keySet().forEach(id -> {
             SystemCommand.run("ip", "-n", tag.of(SWITCH), "link", "del", id);
             SystemCommand.run("ip", "netns", "del", tag.of(id));

@@ -2,24 +2,24 @@ package io.quorate.acceptance.torture.machine;
 
 import java.util.List;
 
-/** What connects the processes of a run. */
+/** The network between the nodes of a run. */
 public interface Network extends AutoCloseable {
-    /** The address that a process binds to and that all others, and the clients, reach it at. */
+    /** Returns the address on which a node listens. */
     String host(String id);
 
-    /** The command that runs another one as this process. */
+    /** Wraps a command so that it runs in the node's network. */
     List<String> inside(String id, List<String> command);
 
-    /** Whether packets can be kept from one process alone. */
+    /** Whether network partitions are supported. */
     boolean canCut();
 
-    /** From now on nothing that one process sends arrives at the other. */
+    /** Drops all packets from one node to another. */
     void cut(String from, String to);
 
-    /** Lets all packets arrive again. */
+    /** Ends all network partitions. */
     void heal();
 
-    /** Removes whatever was made for it; its processes have ended. */
+    /** Releases the network's resources. All nodes must have exited. */
     @Override
     void close();
 }

@@ -5,9 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of everything that a run makes outside its folder, so that a later run knows what one that crashed has left.
+ * The name prefix of everything that a run creates outside its directory, so that a later run can clean up after a
+ * crash.
  *
- * @param pid the process of the run
+ * @param pid the process ID of the run
  */
 public record RunTag(long pid) {
     private static final String PREFIX = "qrt";
@@ -18,18 +19,18 @@ public record RunTag(long pid) {
         return new RunTag(ProcessHandle.current().pid());
     }
 
-    /** The tag that a name begins with. */
+    /** Parses the tag at the start of a name. */
     static Optional<RunTag> in(String name) {
         Matcher matcher = FORM.matcher(name);
         return matcher.matches() ? Optional.of(new RunTag(Long.parseLong(matcher.group(1), RADIX))) : Optional.empty();
     }
 
-    /** Whether the run is over; a process that has its number by chance keeps what it left for the time being. */
+    /** Whether the run has exited. If its process ID has been reused, cleanup is only postponed. */
     boolean isOver() {
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty();
     }
 
-    /** For a bridge, an interface or a file system: at most 15 characters with an id of three. */
+    /** Returns a name for a namespace or interface: at most 15 characters for a three-character ID. */
     public String of(String id) {
         return text() + "-" + id;
     }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** A small file system in memory that holds the data of one worker and can be filled up. */
+/** A small tmpfs that holds one worker's data and can be filled up. */
 public final class SmallDisk implements AutoCloseable {
     private static final int SIZE_MIB = 384;
     private static final int CHUNK_BYTES = 1 << 20;
@@ -20,7 +20,7 @@ public final class SmallDisk implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Why this machine can have none; empty when it may have. */
+    /** Returns the reason why a tmpfs cannot be mounted, or empty if it may be possible. */
     public static Optional<String> missing() {
         if (!SystemCommand.isRoot()) {
             return Optional.of("mounting a small file system needs root");
@@ -28,7 +28,7 @@ public final class SmallDisk implements AutoCloseable {
         return SystemCommand.exists("mount") ? Optional.empty() : Optional.of("the program 'mount' is not on the PATH");
     }
 
-    /** Mounts one; throws {@link IllegalStateException} with the reason when the machine refuses. */
+    /** Mounts the file system, or throws {@link IllegalStateException}. */
     public static SmallDisk mount(RunTag tag, Path folder) {
         try {
             Files.createDirectories(folder);
@@ -40,7 +40,7 @@ public final class SmallDisk implements AutoCloseable {
         return new SmallDisk(folder);
     }
 
-    /** Leaves at most so many bytes free; what others free meanwhile is not taken again. */
+    /** Fills the disk once, until at most {@code leftBytes} are free. */
     public void fill(long leftBytes) {
         ByteBuffer zeros = ByteBuffer.allocate(CHUNK_BYTES);
         try (FileChannel out = FileChannel.open(ballast(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -53,11 +53,11 @@ public final class SmallDisk implements AutoCloseable {
                 out.write(zeros.clear().limit((int) Math.min(CHUNK_BYTES, freeBytes - leftBytes)));
             }
         } catch (IOException full) {
-            // No space left is what was wanted.
+            // A full disk is the intended result.
         }
     }
 
-    /** Frees what {@link #fill} took. */
+    /** Frees the space used by {@link #fill}. */
     public void free() {
         try {
             Files.deleteIfExists(ballast());

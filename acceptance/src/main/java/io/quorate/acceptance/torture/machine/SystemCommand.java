@@ -9,16 +9,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A program of the operating system, run to its end within a bound. */
+/** Runs an operating system command with a timeout. */
 final class SystemCommand {
     private static final long LIMIT_SECONDS = 10;
 
     private SystemCommand() {}
 
     /**
-     * How the command ended.
+     * The result of a command.
      *
-     * @param output what it printed, both outputs, without blanks at the ends
+     * @param output stdout and stderr, trimmed
      */
     record Ended(int exitCode, String output) {
         boolean isDone() {
@@ -26,7 +26,7 @@ final class SystemCommand {
         }
     }
 
-    /** Runs the command; one that is not installed ends with 127. */
+    /** Runs the command. The exit code is 127 if it is not installed. */
     static Ended run(String... words) {
         try {
             Process process = new ProcessBuilder(List.of(words))
@@ -36,7 +36,7 @@ final class SystemCommand {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return new Ended(124, String.join(" ", words) + " does not end");
+                return new Ended(124, String.join(" ", words) + " timed out");
             }
             return new Ended(process.exitValue(), output);
         } catch (IOException notThere) {
@@ -55,7 +55,7 @@ final class SystemCommand {
         }
     }
 
-    /** Whether a program of that name is on the path. */
+    /** Whether the program is on the PATH. */
     static boolean exists(String name) {
         String path = System.getenv("PATH");
         return path != null

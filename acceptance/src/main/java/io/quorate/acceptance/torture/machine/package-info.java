@@ -1,4 +1,4 @@
-/** What a run needs of the machine: network namespaces, a small disk, and the removal of what earlier runs left behind. */
+/** Machine resources of a torture run: network namespaces, a small disk, and cleanup after earlier runs. */
 @NullMarked
 package io.quorate.acceptance.torture.machine;
 

@@ -7,7 +7,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** Commands found in what a Redis client sends: sixteen {@code SET} in one piece, as a client pipelines them. */
+/** Decoding of sixteen pipelined {@code SET} commands from one buffer. */
 @State(Scope.Thread)
 public class CommandDecoderBenchmark {
     private static final int COMMANDS = 16;

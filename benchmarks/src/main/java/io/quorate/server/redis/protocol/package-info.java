@@ -1,4 +1,4 @@
-/** Measurements of the Redis protocol's hot paths, in its package because they are no part of what it offers. */
+/** Microbenchmarks of the Redis protocol. They are in its package because the measured classes are package-private. */
 @NullMarked
 package io.quorate.server.redis.protocol;
 
