@@ -84,7 +84,7 @@ public final class Upkeep {
             double seconds = (System.nanoTime() - beginNanos) / 1e9;
             LostWorkers.check(lost.through(cluster));
             return Goal.atMost(
-                    "restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s", MAX_RESTORE_SECONDS);
+                    "Restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s", MAX_RESTORE_SECONDS);
         }
     }
 
@@ -100,7 +100,7 @@ public final class Upkeep {
                 mebibytes, calm, span -> clients.run(WRITES, new Timing(Duration.ZERO, LIMIT, perSecond), span), work);
         events.accept(copying.meanwhile().text());
         goals.add(Goal.atLeast(
-                "%s of %.0f MiB".formatted(name, mebibytes),
+                "Speed of the %s of %.0f MiB".formatted(name, mebibytes),
                 copying.megabytesPerSecond(),
                 "%.0f MB/s",
                 MIN_MEGABYTES_PER_SECOND));

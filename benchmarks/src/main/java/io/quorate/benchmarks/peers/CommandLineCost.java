@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.peers;
 
-import io.quorate.benchmarks.report.Goal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -11,30 +10,27 @@ import java.util.stream.Stream;
 /**
  * The median cost of one CLI invocation.
  *
+ * @param command the arguments as the report shows them
  * @param seconds the elapsed time
  * @param cpuSeconds the CPU time of all threads
  */
-public record CommandLineCost(double seconds, double cpuSeconds) {
+public record CommandLineCost(String command, double seconds, double cpuSeconds) {
     private static final int CALLS = 5;
-    private static final double MAX_SECONDS = 0.4;
-    private static final String FORM = "%.2f s";
 
-    /** What is wanted of a read, beside a call that does nothing. */
-    public static List<Goal> goals(QuorateStore cluster) {
-        CommandLineCost read = of("get", "key-000000000000", "--controller=" + cluster.controller());
-        CommandLineCost version = of("--version");
-        String what = "`quorate get KEY`, %s (`--version`: " + FORM + ")";
+    /** Measures a read and, as a baseline, an invocation that sends no request. */
+    static List<CommandLineCost> measure(QuorateStore cluster) {
         return List.of(
-                Goal.atMost(what.formatted("time", version.seconds), read.seconds, FORM, MAX_SECONDS),
-                Goal.atMost(what.formatted("CPU time", version.cpuSeconds), read.cpuSeconds, FORM, MAX_SECONDS));
+                of("get KEY", "get", "key-000000000000", "--controller=" + cluster.controller()),
+                of("--version", "--version"));
     }
 
-    private static CommandLineCost of(String... words) {
+    private static CommandLineCost of(String title, String... words) {
         List<String> command = Stream.concat(Stream.of(QuorateStore.script().toString()), Stream.of(words))
                 .toList();
         List<CommandLineCost> calls =
-                IntStream.range(0, CALLS).mapToObj(call -> once(command)).toList();
+                IntStream.range(0, CALLS).mapToObj(call -> once(title, command)).toList();
         return new CommandLineCost(
+                title,
                 middle(calls.stream().map(CommandLineCost::seconds)),
                 middle(calls.stream().map(CommandLineCost::cpuSeconds)));
     }
@@ -43,7 +39,7 @@ public record CommandLineCost(double seconds, double cpuSeconds) {
         return figures.sorted().skip(CALLS / 2).findFirst().orElseThrow();
     }
 
-    private static CommandLineCost once(List<String> command) {
+    private static CommandLineCost once(String title, List<String> command) {
         long beginMicros = ProcessFigures.endedChildrenMicros();
         long beginNanos = System.nanoTime();
         try {
@@ -62,6 +58,6 @@ public record CommandLineCost(double seconds, double cpuSeconds) {
             throw new IllegalStateException("Interrupted.", e);
         }
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        return new CommandLineCost(seconds, (ProcessFigures.endedChildrenMicros() - beginMicros) / 1e6);
+        return new CommandLineCost(title, seconds, (ProcessFigures.endedChildrenMicros() - beginMicros) / 1e6);
     }
 }

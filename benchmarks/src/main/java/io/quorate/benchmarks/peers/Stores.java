@@ -4,7 +4,6 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.Span;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.FirstMinute;
-import io.quorate.benchmarks.report.Goal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,7 +27,7 @@ public final class Stores implements AutoCloseable {
     private final Consumer<String> events;
     private final Map<StoreKind, Store> running = new EnumMap<>(StoreKind.class);
     private final List<FirstMinute> firstMinutes = new ArrayList<>();
-    private final List<Goal> commandLine = new ArrayList<>();
+    private final List<CommandLineCost> commandLine = new ArrayList<>();
     private final Set<String> versions = new LinkedHashSet<>();
 
     /**
@@ -63,7 +62,7 @@ public final class Stores implements AutoCloseable {
         }
         store.generator(kind.subject()).fill();
         if (kind == StoreKind.QUORATE && store instanceof QuorateStore cluster) {
-            commandLine.addAll(CommandLineCost.goals(cluster));
+            commandLine.addAll(CommandLineCost.measure(cluster));
         }
     }
 
@@ -94,7 +93,7 @@ public final class Stores implements AutoCloseable {
     }
 
     /** Returns the CLI measurements, or an empty list if {@code quorate up} was not measured. */
-    public List<Goal> commandLine() {
+    public List<CommandLineCost> commandLine() {
         return List.copyOf(commandLine);
     }
 

@@ -15,33 +15,32 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * How one series is to compare with another.
+ * A ratio between two series that the report shows.
  *
- * @param isFloor whether operations per second are compared, of which there are to be at least so many times as many; or
- *     else 99th percentiles, at most so many times as long
+ * @param isThroughput whether throughput is compared, rather than p99 latency
  */
-public record Claim(Series ours, Series theirs, boolean isFloor, double bound) {
+public record Claim(Series ours, Series theirs, boolean isThroughput) {
     private static final String WRITES = "put:64";
     private static final String MANY_WRITES = "put:512";
     private static final String READS = "get:64";
 
-    /** All claims, in the order of the report. */
+    /** All comparisons, in the order of the report. */
     public static final List<Claim> ALL = List.of(
-            atLeast(1.0, QUORATE, REDIS, WRITES),
-            atLeast(1.0, QUORATE, REDIS, MANY_WRITES),
-            atLeast(1.3, LEADER, REDIS, WRITES),
-            atLeast(1.3, LEADER, REDIS, MANY_WRITES),
-            new Claim(Series.of(QUORATE, WRITES), Series.of(REDIS, WRITES), false, 1.3),
-            atLeast(0.9, LEADER, REDIS, READS),
-            atLeast(0.9, PROCESSES, TUNED, WRITES),
-            atLeast(5, QUORATE, ETCD, WRITES),
-            atLeast(4, QUORATE, ETCD, READS),
-            atLeast(6, LEADER, ETCD, READS),
-            atLeast(0.6, HTTP, QUORATE, WRITES),
-            atLeast(0.6, HTTP, QUORATE, READS));
+            throughput(QUORATE, REDIS, WRITES),
+            throughput(QUORATE, REDIS, MANY_WRITES),
+            throughput(LEADER, REDIS, WRITES),
+            throughput(LEADER, REDIS, MANY_WRITES),
+            new Claim(Series.of(QUORATE, WRITES), Series.of(REDIS, WRITES), false),
+            throughput(LEADER, REDIS, READS),
+            throughput(PROCESSES, TUNED, WRITES),
+            throughput(QUORATE, ETCD, WRITES),
+            throughput(QUORATE, ETCD, READS),
+            throughput(LEADER, ETCD, READS),
+            throughput(HTTP, QUORATE, WRITES),
+            throughput(HTTP, QUORATE, READS));
 
-    private static Claim atLeast(double bound, Subject ours, Subject theirs, String load) {
-        return new Claim(Series.of(ours, load), Series.of(theirs, load), true, bound);
+    private static Claim throughput(Subject ours, Subject theirs, String load) {
+        return new Claim(Series.of(ours, load), Series.of(theirs, load), true);
     }
 
     /** Returns the series needed for the selected comparisons, grouped by workload. */
@@ -58,26 +57,18 @@ public record Claim(Series ours, Series theirs, boolean isFloor, double bound) {
                 .toList();
     }
 
-    /** The ratios of the single rounds, so that what slows a whole round down does not count; none if one side was not measured. */
-    Optional<Goal> goal(List<Measurement> measurements) {
+    /** Summarizes the per-round ratios, which cancel noise that affects a whole round. Empty unless both sides ran. */
+    Optional<Summary> ratio(List<Measurement> measurements) {
         List<Double> ratios = measurements.stream()
                 .filter(one -> one.series().equals(ours))
                 .flatMap(one -> measurements.stream()
                         .filter(other -> other.series().equals(theirs) && other.round() == one.round())
-                        .map(other -> figure(one) / Math.max(1, figure(other))))
+                        .map(other -> metric(one) / Math.max(1, metric(other))))
                 .toList();
-        String what = "`%s`%s: %s, against %s"
-                .formatted(
-                        ours.load(),
-                        isFloor ? "" : ", 99th percentile",
-                        ours.subject().title(),
-                        theirs.subject().title());
-        return ratios.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Goal(what, Summary.of(ratios), "%.2f", bound, isFloor));
+        return ratios.isEmpty() ? Optional.empty() : Optional.of(Summary.of(ratios));
     }
 
-    private double figure(Measurement of) {
-        return isFloor ? of.result().perSecond() : of.result().latency().p99();
+    private double metric(Measurement of) {
+        return isThroughput ? of.result().perSecond() : of.result().latency().p99();
     }
 }

@@ -1,43 +1,36 @@
 package io.quorate.benchmarks.report;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * A figure with the bound that it is to keep.
+ * One row of a benchmark's summary. The reference threshold appears only in the JSON output.
  *
- * @param form of the figure and of the bound, such as {@code %.1f s}
- * @param isFloor whether the figure is to be at least the bound, not at most
+ * @param form the format of the value, such as {@code %.1f s}
+ * @param bound the reference threshold
+ * @param isFloor whether the threshold is a minimum rather than a maximum
  */
 public record Goal(String what, Summary measured, String form, double bound, boolean isFloor) {
-    /** A goal that is missed by a greater figure. */
+    /** Returns a result for which lower is better. */
     public static Goal atMost(String what, double measured, String form, double bound) {
         return new Goal(what, Summary.of(List.of(measured)), form, bound, false);
     }
 
-    /** A goal that is missed by a lesser figure. */
+    /** Returns a result for which higher is better. */
     public static Goal atLeast(String what, double measured, String form, double bound) {
         return new Goal(what, Summary.of(List.of(measured)), form, bound, true);
     }
 
+    /** The JSON member {@code reached}. */
     public boolean isReached() {
         return isFloor ? measured.median() >= bound : measured.median() <= bound;
     }
 
-    /** A table in Markdown. */
-    public static String table(List<Goal> goals) {
-        return "| | measured | wanted | |\n|---|---|---|---|\n"
-                + goals.stream().map(Goal::row).collect(Collectors.joining("\n"));
-    }
-
-    private String row() {
-        return "| %s | %s | %s %s | %s |"
-                .formatted(
-                        what,
-                        measured.text(form),
-                        isFloor ? "at least" : "at most",
-                        String.format(Locale.ROOT, form, bound),
-                        isReached() ? "✓" : "missed");
+    /** Formats the measured values as a Markdown table. */
+    public static String table(List<Goal> results) {
+        return "| Measurement | Result |\n|---|---|\n"
+                + results.stream()
+                        .map(result -> "| %s | %s |".formatted(result.what, result.measured.text(result.form)))
+                        .collect(Collectors.joining("\n"));
     }
 }

@@ -13,9 +13,6 @@ import java.util.stream.Collectors;
  * @param parts the CPU use of each process
  */
 public record Idle(int workers, double quietSeconds, double seconds, List<Part> parts) {
-    /** The most of a core that a controller and four workers may take, in percent. */
-    public static final double MAX_PERCENT = 2;
-
     /**
      * The CPU use of one process.
      *
@@ -33,12 +30,6 @@ public record Idle(int workers, double quietSeconds, double seconds, List<Part> 
                 .filter(Part::isServer)
                 .mapToDouble(Part::percentOfCore)
                 .sum();
-    }
-
-    /** A sentence for people who compare stores. */
-    String sentence() {
-        return String.format(
-                Locale.ROOT, "A controller and %d idle workers take %.1f %% of a core.", workers, percent());
     }
 
     public String text() {

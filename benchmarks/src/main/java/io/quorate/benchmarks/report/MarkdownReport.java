@@ -1,42 +1,39 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.peers.StoreKind;
-import java.util.ArrayList;
+import io.quorate.benchmarks.peers.CommandLineCost;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** What was measured and what was wanted, in Markdown. */
+/** Formats the results of {@code bench peers} as Markdown tables. */
 public final class MarkdownReport {
     private static final double MEBI = 1 << 20;
-    private static final double MIN_FIRST_OF_STEADY = 0.6;
-    private static final double MAX_READY_SECONDS = 4;
-    private static final double MAX_MEBIBYTES = 1_000;
 
     private final RunFacts facts;
     private final List<Measurement> measurements;
     private final List<FirstMinute> firstMinutes;
-    private final List<Goal> others;
+    private final List<CommandLineCost> commands;
 
-    /**
-     * @param others further goals
-     */
     public MarkdownReport(
-            RunFacts facts, List<Measurement> measurements, List<FirstMinute> firstMinutes, List<Goal> others) {
+            RunFacts facts,
+            List<Measurement> measurements,
+            List<FirstMinute> firstMinutes,
+            List<CommandLineCost> commands) {
         this.facts = facts;
         this.measurements = List.copyOf(measurements);
         this.firstMinutes = List.copyOf(firstMinutes);
-        this.others = List.copyOf(others);
+        this.commands = List.copyOf(commands);
     }
 
     public String text() {
         String head = String.format(
                 Locale.ROOT,
-                "Measured on %s with `%s`.%n%n- Machine: %s%n%s- %,d keys of 16 bytes, values of %d; %d rounds of %.0f s;"
-                        + " medians, with the least and the greatest%n%n",
+                "Measured on %s with `%s`.%n%n- Machine: %s%n%s- %,d keys of 16 bytes, values of %d bytes%n- %d rounds of %.0f s;"
+                        + " values are medians, and ranges are the minimum and maximum%n%n",
                 facts.day(),
                 facts.command(),
                 facts.machine(),
@@ -45,55 +42,72 @@ public final class MarkdownReport {
                 facts.valueBytes(),
                 facts.rounds(),
                 facts.seconds());
-        return head + Goal.table(goals()) + "\n\n" + firstMinutes() + figures();
+        return head + ratios() + throughput() + startup() + warmUp() + commands();
     }
 
-    private List<Goal> goals() {
-        List<Goal> goals = new ArrayList<>();
-        Claim.ALL.forEach(claim -> claim.goal(measurements).ifPresent(goals::add));
-        firstMinutes.stream()
-                .filter(first -> first.kind() != StoreKind.TUNED)
-                .forEach(first -> goals.addAll(goals(first)));
-        goals.addAll(others);
-        return goals;
+    /** Returns a table followed by a blank line, or an empty string if there are no rows. */
+    private static String table(String headings, Stream<String> rows) {
+        String body = rows.collect(Collectors.joining());
+        return body.isEmpty() ? "" : headings + "\n" + headings.replaceAll("[^|]+", "---") + "\n" + body + "\n";
     }
 
-    private List<Goal> goals(FirstMinute first) {
-        String title = first.kind().title();
-        Goal ready = Goal.atMost(title + ", start until ready", first.readySeconds(), "%.1f s", MAX_READY_SECONDS);
-        Series steady = steady(first);
-        if (of(steady).isEmpty()) {
-            return List.of(ready);
-        }
-        return List.of(
-                ready,
-                Goal.atLeast(
-                        title + ", writes in the first 6 s, of the steady rate",
-                        first.perSecond().getFirst() / rate(steady).median(),
-                        "%.2f",
-                        MIN_FIRST_OF_STEADY),
-                Goal.atMost(title + ", memory after the load", memory(steady).max(), "%.0f MiB", MAX_MEBIBYTES));
+    private String ratios() {
+        return table(
+                "| Workload | Metric | Subject | Compared with | Ratio | Range |",
+                Claim.ALL.stream().flatMap(each -> each.ratio(measurements).map(ratio -> row(each, ratio)).stream()));
+    }
+
+    private static String row(Claim comparison, Summary ratio) {
+        return "| `%s` | %s | %s | %s | %s | %s |%n"
+                .formatted(
+                        comparison.ours().load(),
+                        comparison.isThroughput() ? "throughput" : "p99 latency",
+                        comparison.ours().subject().title(),
+                        comparison.theirs().subject().title(),
+                        ratio.text("%.2f"),
+                        ratio.range("%.2f"));
+    }
+
+    private String startup() {
+        return table(
+                "| Cluster | Startup time (s) |",
+                firstMinutes.stream()
+                        .map(first -> String.format(
+                                Locale.ROOT, "| %s | %.1f |%n", first.kind().title(), first.readySeconds())));
+    }
+
+    private String commands() {
+        return table(
+                "| Command | Elapsed time (s) | CPU time (s) |",
+                commands.stream()
+                        .map(cost -> String.format(
+                                Locale.ROOT,
+                                "| `quorate %s` | %.2f | %.2f |%n",
+                                cost.command(),
+                                cost.seconds(),
+                                cost.cpuSeconds())));
     }
 
     private static Series steady(FirstMinute first) {
         return new Series(first.kind().subject(), FirstMinute.LOAD);
     }
 
-    /** Each slice as a share of the steady rate. */
-    private String firstMinutes() {
+    /** Returns the write throughput of each interval after startup, relative to the steady state. */
+    private String warmUp() {
         List<FirstMinute> compared = firstMinutes.stream()
                 .filter(first -> !of(steady(first)).isEmpty())
                 .toList();
         if (compared.isEmpty()) {
             return "";
         }
-        int slices = compared.getFirst().perSecond().size();
-        return "| writes after `ready`, of the steady rate | "
-                + IntStream.rangeClosed(1, slices)
-                        .mapToObj(slice -> "to %d s | ".formatted(slice * FirstMinute.SLICE_SECONDS))
-                        .collect(Collectors.joining())
-                + "steady, per second |\n|---|" + "---|".repeat(slices + 1) + "\n"
-                + compared.stream().map(this::row).collect(Collectors.joining()) + "\n";
+        String intervals = IntStream.range(0, compared.getFirst().perSecond().size())
+                .mapToObj(slice -> "%d–%d s | "
+                        .formatted(slice * FirstMinute.SLICE_SECONDS, (slice + 1) * FirstMinute.SLICE_SECONDS))
+                .collect(Collectors.joining());
+        return "Write throughput after startup, relative to the steady state:\n\n"
+                + table(
+                        "| Cluster | " + intervals + "Steady state (writes/s) |",
+                        compared.stream().map(this::row));
     }
 
     private String row(FirstMinute first) {
@@ -105,25 +119,20 @@ public final class MarkdownReport {
                 + String.format(Locale.ROOT, "%,.0f |%n", steady);
     }
 
-    private String figures() {
-        return """
-                | load | | per second | p50 ms | p99 ms | p99.9 ms | CPU µs | memory MiB |
-                |---|---|---|---|---|---|---|---|
-                """
-                + measurements.stream()
-                        .map(Measurement::series)
-                        .distinct()
-                        .map(this::row)
-                        .collect(Collectors.joining());
+    private String throughput() {
+        return table(
+                "| Workload | Subject | Ops/s | Range | p50 (ms) | p99 (ms) | p99.9 (ms) | CPU per op (µs) | Memory (MiB) |",
+                measurements.stream().map(Measurement::series).distinct().map(this::row));
     }
 
     private String row(Series series) {
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %s | %s | %s | %s | %.0f | %.0f |%n",
+                "| `%s` | %s | %s | %s | %s | %s | %s | %.0f | %.0f |%n",
                 series.load(),
                 series.subject().title(),
                 rate(series).text("%,.0f"),
+                rate(series).range("%,.0f"),
                 latency(series, LoadResult.Latency::p50),
                 latency(series, LoadResult.Latency::p99),
                 latency(series, LoadResult.Latency::p999),

@@ -17,8 +17,13 @@ public record Summary(double median, double min, double max) {
         return new Summary(median, sorted[0], Arrays.stream(sorted).max().orElse(median));
     }
 
-    /** Formats as {@code median (min–max)}, or as the median alone if all values are equal. */
+    /** Formats the median. */
     String text(String form) {
-        return String.format(Locale.ROOT, min == max ? form : form + " (" + form + "–" + form + ")", median, min, max);
+        return String.format(Locale.ROOT, form, median);
+    }
+
+    /** Formats the range as {@code min–max}. */
+    String range(String form) {
+        return String.format(Locale.ROOT, form + "–" + form, min, max);
     }
 }

@@ -11,29 +11,27 @@ import org.junit.jupiter.api.Timeout;
 class ClaimTest {
     @Test
     void ratiosAreThoseOfTheRounds() {
-        List<Goal> goals = goals(SampleMeasurements.writes());
-
-        assertThat(goals.stream().map(Goal::measured)).containsExactly(new Summary(2, 1, 3), new Summary(1, 1, 1));
-        assertThat(goals).allMatch(Goal::isReached);
+        assertThat(ratios(SampleMeasurements.writes())).containsExactly(new Summary(2, 1, 3), new Summary(1, 1, 1));
     }
 
     @Test
     void whatWasMeasuredOnOneSideAloneHasNoRatio() {
-        assertThat(goals(List.of(SampleMeasurements.of(Subject.QUORATE, "put:64", 1, 5))))
+        assertThat(ratios(List.of(SampleMeasurements.of(Subject.QUORATE, "put:64", 1, 5))))
                 .isEmpty();
         assertThat(Claim.series(one -> one.subject() == Subject.QUORATE)).isEmpty();
     }
 
-    private static List<Goal> goals(List<Measurement> measurements) {
+    private static List<Summary> ratios(List<Measurement> measurements) {
         return Claim.ALL.stream()
-                .flatMap(claim -> claim.goal(measurements).stream())
+                .flatMap(claim -> claim.ratio(measurements).stream())
                 .toList();
     }
 
     @Test
     void theMiddleOfAnEvenNumberIsBetweenTwo() {
         assertThat(Summary.of(List.of(4.0, 1.0, 2.0, 10.0))).isEqualTo(new Summary(3, 1, 10));
-        assertThat(new Summary(1_234.5, 1, 2_000).text("%,.0f")).isEqualTo("1,235 (1–2,000)");
+        assertThat(new Summary(1_234.5, 1, 2_000).text("%,.0f")).isEqualTo("1,235");
+        assertThat(new Summary(1_234.5, 1, 2_000).range("%,.0f")).isEqualTo("1–2,000");
     }
 
     @Test

@@ -7,14 +7,10 @@ import org.junit.jupiter.api.Test;
 
 class GoalTest {
     @Test
-    void aTableTellsWhichGoalsAreReached() {
+    void theTableShowsMeasuredValuesWithoutThresholds() {
         String table =
                 Goal.table(List.of(Goal.atMost("time", 1.26, "%.1f s", 1), Goal.atLeast("speed", 45, "%.0f MB/s", 30)));
         assertThat(table.lines())
-                .containsExactly(
-                        "| | measured | wanted | |",
-                        "|---|---|---|---|",
-                        "| time | 1.3 s | at most 1.0 s | missed |",
-                        "| speed | 45 MB/s | at least 30 MB/s | ✓ |");
+                .containsExactly("| Measurement | Result |", "|---|---|", "| time | 1.3 s |", "| speed | 45 MB/s |");
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.benchmarks.peers.CommandLineCost;
 import io.quorate.benchmarks.peers.StoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,18 +18,17 @@ class ReportTest {
             SampleMeasurements.FACTS,
             SampleMeasurements.writes(),
             List.of(new FirstMinute(StoreKind.QUORATE, 5, List.of(250.0, 1_000.0))),
-            List.of());
+            List.of(new CommandLineCost("get KEY", 0.4, 0.6)));
 
     @Test
-    void whatWasMeasuredStandsBesideWhatIsWanted() {
+    void theReportShowsRatiosThroughputStartupAndCommands() {
         assertThat(report.text())
                 .contains("`./quorate bench peers`", "a machine", "- etcd 1.2.3")
-                .contains("| `put:64`: Quorate, any worker, against Redis | 2.00 (1.00–3.00) | at least 1.00 | ✓ |")
-                .contains("| `quorate up`, start until ready | 5.0 s | at most 4.0 s | missed |")
-                .contains(
-                        "| `quorate up`, writes in the first 6 s, of the steady rate | 0.25 | at least 0.60 | missed |")
-                .contains("| to 6 s | to 12 s | steady, per second |", "| `quorate up` | 0.25 | 1.00 | 1,000 |")
-                .contains("| `put:64` | Redis | 1,000 (100–1,000) | 1.00 | 2.00 | 3.00 | 100 | 3 |");
+                .contains("| `put:64` | throughput | Quorate, any worker | Redis | 2.00 | 1.00–3.00 |")
+                .contains("| Cluster | Startup time (s) |\n|---|---|\n| `quorate up` | 5.0 |")
+                .contains("| 0–6 s | 6–12 s | Steady state (writes/s) |", "| `quorate up` | 0.25 | 1.00 | 1,000 |")
+                .contains("| `put:64` | Redis | 1,000 | 100–1,000 | 1.00 | 2.00 | 3.00 | 100 | 3 |")
+                .contains("| `quorate get KEY` | 0.40 | 0.60 |");
     }
 
     @Test
