@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The image's health check asks the port that the process takes from its settings. */
+/** The image's health check probes the port that the node derives from its settings. */
 class HealthCheckTest {
     private static final Pattern CHECK = Pattern.compile("(?s)HEALTHCHECK.*?\\n\\s+CMD (.*?[^\\\\])\\n");
 
@@ -58,7 +58,7 @@ class HealthCheckTest {
 
     private record Checked(int exitCode, String printed) {}
 
-    /** Runs the check against a node that answers with this status line, or not at all if it is empty. */
+    /** Runs the check against a node that responds with this status line, or not at all if it is empty. */
     private static Checked check(String settings, String status) throws IOException, InterruptedException {
         Matcher check = CHECK.matcher(Files.readString(Path.of("../Dockerfile")));
         assertThat(check.find()).isTrue();

@@ -1,4 +1,4 @@
-/** Tests of the whole product, and of the rules that its source keeps. */
+/** End-to-end tests, and tests of the source code conventions. */
 @NullMarked
 package io.quorate.acceptance;
 

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A store in this process that speaks enough of the Redis protocol, and fails in the ways that a test wants. */
+/** An in-process store with a minimal Redis protocol and configurable faults. */
 public final class LoopbackStore implements AutoCloseable {
     private static final String USUAL = "";
 
@@ -41,12 +41,12 @@ public final class LoopbackStore implements AutoCloseable {
         return new LoopbackStore(USUAL, Integer.MAX_VALUE);
     }
 
-    /** A store that acknowledges writes of one key without doing them. */
+    /** A store that acknowledges but drops the writes to one key. */
     public static LoopbackStore forgetting(String key) throws IOException {
         return new LoopbackStore(key, Integer.MAX_VALUE);
     }
 
-    /** A store that closes its connections after so many commands. */
+    /** A store that closes its connections after the given number of commands. */
     public static LoopbackStore endingAfter(int commands) throws IOException {
         return new LoopbackStore(USUAL, commands);
     }
@@ -55,7 +55,6 @@ public final class LoopbackStore implements AutoCloseable {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 
-    /** How many commands have come. */
     public int commands() {
         return commands.get();
     }
@@ -82,7 +81,7 @@ public final class LoopbackStore implements AutoCloseable {
                 words = command(in);
             }
         } catch (IOException gone) {
-            // So is the client.
+            // The client has disconnected.
         }
     }
 

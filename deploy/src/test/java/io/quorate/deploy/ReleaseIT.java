@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a release, used as the manual says. */
+/** The release artifacts, used as documented. */
 @SuppressWarnings("NullAway.Init")
 class ReleaseIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

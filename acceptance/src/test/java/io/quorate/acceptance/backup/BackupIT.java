@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import tools.jackson.databind.JsonNode;
 
-/** The life of one encrypted backup in a bucket, in order: it starts, has bad days, and is restored. */
+/** Ordered tests of one encrypted S3 backup: startup, target outages, and restores. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
@@ -209,7 +209,7 @@ class BackupIT {
         }
     }
 
-    /** The target's path leads through the working directory, and one worker has another. */
+    /** The target path goes through the working directory, which is different for one worker. */
     @Test
     @Order(7)
     void a_worker_that_sees_another_folder_is_named_and_writes_nothing_there() throws IOException {
@@ -247,7 +247,10 @@ class BackupIT {
         return old.get("c1", "/admin/backup").json();
     }
 
-    /** Returns the time of a moment that began after this call: the lag counts from the newest one's beginning. */
+    /**
+     * Returns the time of a restore point that started after this call. The lag is measured from the start of the
+     * newest one.
+     */
     private String awaitBackedUp() {
         long called = System.currentTimeMillis();
         await("the backup catches up")
@@ -262,7 +265,7 @@ class BackupIT {
                         () -> assertThat(standing().path("problems").toString()).contains(text));
     }
 
-    /** Marks are taken meanwhile, one each second. */
+    /** Restore points are still taken once per second during the wait. */
     private void awaitLagGrowingBy(int seconds) {
         double before = lagSeconds();
         await("the lag grows").atMost(LIMIT).until(() -> lagSeconds() > before + seconds);
@@ -273,7 +276,7 @@ class BackupIT {
                 after("quorate_backup_lag_seconds", old.get("c1", "/metrics").body()));
     }
 
-    /** The last word of the first line that begins so. */
+    /** Returns the last word of the first line with this prefix. */
     private static String after(String beginning, String text) {
         String line = text.lines()
                 .filter(each -> each.startsWith(beginning))
@@ -318,7 +321,7 @@ class BackupIT {
         return ended.output();
     }
 
-    /** The line with which the verb gives up. */
+    /** Runs a command that must fail and returns its last line. */
     private static String refused(String... words) {
         Quorate.Ended ended = run(words);
         assertThat(ended.exitCode()).as(ended.output()).isPositive();

@@ -23,7 +23,7 @@ final class Bucket {
             .build(BlobStoreContext.class)
             .getBlobStore();
 
-    /** May be stopped and started again; the files stay. */
+    /** Can be stopped and restarted without losing its files. */
     final S3Proxy server = S3Proxy.builder()
             .blobStore(store)
             .endpoint(endpoint)

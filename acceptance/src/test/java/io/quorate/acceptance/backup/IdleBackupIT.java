@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** An idle cluster stops writing its catalog each second, without looking behind to those who monitor it. */
+/** An idle cluster stops writing its catalog every second, without reporting that as lag. */
 class IdleBackupIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration DEFERRED = Duration.ofSeconds(6);

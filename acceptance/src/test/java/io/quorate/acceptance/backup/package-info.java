@@ -1,4 +1,4 @@
-/** Backups and restores of real clusters, with a real S3 server. */
+/** Backup and restore tests with real clusters and a real S3 server. */
 @NullMarked
 package io.quorate.acceptance.backup;
 

@@ -26,10 +26,10 @@ import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A cluster of {@code quorate up} on ports and in a folder of its own, of several processes unless somebody wants one.
+ * A {@code quorate up} cluster with its own ports and directory, by default with one process per node.
  *
- * <p>Its processes are only ever signalled by the ids in its folder, and all have ended on return from {@link #close}.
- * Thread-safe for requests.
+ * <p>Processes are signaled only by the PIDs in that directory, and all have exited when {@link #close} returns.
+ * Requests are thread-safe.
  */
 public final class ClusterUnderTest implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
@@ -45,7 +45,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     private final Thread atExit = new Thread(this::killAll, "end-cluster");
     private Process up;
 
-    /** @param flags of {@code up}, beside the folder and the port */
+    /** @param flags the flags of {@code up}, other than the directory and the port */
     private ClusterUnderTest(Path folder, int port, List<String> flags, Map<String, String> environment) {
         this.folder = folder;
         this.port = port;
@@ -60,12 +60,14 @@ public final class ClusterUnderTest implements AutoCloseable {
         return start(name, Stream.concat(Stream.of("--processes"), Stream.of(flags)), Map.of());
     }
 
-    /** Like {@link #up}, all parts in one process: they can be stopped and started, but not killed or paused. */
+    /**
+     * Like {@link #up}, but with all nodes in one process. They can be stopped and started, but not killed or paused.
+     */
     public static ClusterUnderTest inOneProcess(String name, String... flags) {
         return start(name, Stream.of(flags), Map.of());
     }
 
-    /** One worker and its controller in one process with so large a heap. */
+    /** Starts one worker and a controller in one process with the given heap size. */
     public static ClusterUnderTest withHeap(String name, String heap) {
         return start(
                 name,
@@ -73,7 +75,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                 Map.of("QUORATE_JAVA_OPTS", "-Xmx" + heap));
     }
 
-    /** The cluster that a folder holds, all parts in one process. */
+    /** Starts the cluster in an existing directory, with all nodes in one process. */
     public static ClusterUnderTest of(Path folder) {
         return start(folder, Stream.of(), Map.of());
     }
@@ -108,7 +110,6 @@ public final class ClusterUnderTest implements AutoCloseable {
         return folder.resolve("up.txt");
     }
 
-    /** The folder of the cluster. */
     public Path folder() {
         return folder;
     }
@@ -120,7 +121,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     private void awaitReady() {
         await("ready").atMost(READY_LIMIT).until(() -> {
-            assertThat(up.isAlive()).as("up runs; it printed: %s", printed()).isTrue();
+            assertThat(up.isAlive()).as("up is running; output: %s", printed()).isTrue();
             return printed().lines().anyMatch("ready"::equals);
         });
     }
@@ -135,7 +136,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Waits until every partition has a leader and as many live replicas as it should have. */
     public void awaitWhole(Duration limit) {
-        await("every partition whole").atMost(limit).untilAsserted(() -> {
+        await("every partition is healthy").atMost(limit).untilAsserted(() -> {
             JsonNode summary = partitions().path("summary");
             assertThat(List.of("underReplicated", "leaderless", "moving"))
                     .as("summary %s", summary)
@@ -143,7 +144,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         });
     }
 
-    /** Ends all processes at once, as a loss of power would, and waits until they are gone. */
+    /** Kills all processes at once, like a power failure, and waits for them to exit. */
     public void losePower() {
         awaitEnd(killAll());
     }
@@ -155,7 +156,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return processes;
     }
 
-    /** Starts the cluster again on the same folder; on return it serves every key. */
+    /** Restarts the cluster from its directory and waits until it serves every key. */
     public void startAgain() {
         try {
             Files.deleteIfExists(output());
@@ -166,29 +167,29 @@ public final class ClusterUnderTest implements AutoCloseable {
         awaitReady();
     }
 
-    /** Ends a part with SIGKILL; on return it is gone. */
+    /** Kills a node with SIGKILL and waits for it to exit. */
     public void kill(String id) {
         ProcessHandle process = process(id);
         process.destroyForcibly();
         awaitEnd(List.of(process));
     }
 
-    /** Suspends a part with SIGSTOP. */
+    /** Suspends a node with SIGSTOP. */
     public void pause(String id) {
         tell("pause", id);
     }
 
-    /** Lets a suspended part go on. */
+    /** Resumes a suspended node. */
     public void resume(String id) {
         tell("resume", id);
     }
 
-    /** Stops a part in order. */
+    /** Shuts a node down gracefully. */
     public void stop(String id) {
         tell("stop", id);
     }
 
-    /** Starts a part again. */
+    /** Restarts a node. */
     public void start(String id) {
         tell("start", id);
     }
@@ -202,7 +203,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return Stream.of(folder.resolve(id).resolve("pid"))
                 .flatMap(this::living)
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(id + " does not run"));
+                .orElseThrow(() -> new AssertionError(id + " is not running"));
     }
 
     private List<ProcessHandle> parts() {
@@ -215,7 +216,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
-    /** A number may belong to another process by now, whose command line does not name this cluster's folder. */
+    /** The PID may have been reused, so the command line must contain this cluster's directory. */
     private Stream<ProcessHandle> living(Path pidFile) {
         if (!Files.exists(pidFile)) {
             return Stream.empty();
@@ -236,7 +237,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                 .until(() -> processes.stream().noneMatch(ClusterUnderTest::runs));
     }
 
-    /** A process whose parent has not asked how it ended is gone all the same. */
+    /** A zombie process counts as exited. */
     private static boolean runs(ProcessHandle process) {
         if (!process.isAlive()) {
             return false;
@@ -277,7 +278,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                 .orElse("unknown");
     }
 
-    /** The controller that decides; one that does not decide passes the question on to it. */
+    /** Returns the active controller. Standby controllers forward the request to it. */
     public String activeController() {
         return Stream.of("c1", "c2", "c3")
                 .filter(id -> Files.exists(folder.resolve(id)))
@@ -300,7 +301,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    /** The partition of a key in a cluster of that many. */
+    /** Returns the partition of a key. */
     public static int partition(String key, int partitions) {
         return new Partitioning(partitions).of(Bytes.utf8(key));
     }
@@ -330,7 +331,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
-    /** Like {@link #get}, with the status 0 when there is no answer. */
+    /** Like {@link #get}, but returns status 0 if there is no response. */
     public Answer tryGet(String id, String target) {
         try {
             return send(request(id, target));
@@ -349,7 +350,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
-    /** Asks a worker for a key, with further headers and a body if there is one. */
+    /** Sends a key request to a worker, with additional headers and an optional body. */
     public HttpResponse<String> ask(
             String worker, String method, String keyAndQuery, Map<String, String> headers, String body)
             throws IOException {
@@ -364,7 +365,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
-    /** Where a part is reached. */
+    /** Returns the HTTP address of a node. */
     public String address(String id) {
         int number = Integer.parseInt(id.substring(1));
         return "http://127.0.0.1:" + (id.startsWith("w") ? port + number : port + (number - 1) * 100);

@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** Does the same with many things at once. */
+/** Applies a function to many items concurrently. */
 public final class InParallel {
     private static final int THREADS = 16;
 

@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Controllers c1 to c9 and workers w1 to w9 that come and go, each a process with its own folder and address. */
+/**
+ * A cluster with changing membership: controllers c1 to c9 and workers w1 to w9, each a process with its own directory
+ * and address.
+ */
 public final class Machines implements AutoCloseable {
     private static final List<String> FOUNDERS = List.of("c1", "c2", "c3");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -43,7 +46,9 @@ public final class Machines implements AutoCloseable {
         start(ids.toArray(String[]::new));
     }
 
-    /** Workers are told of the controllers that run at that moment; the first controllers always of each other. */
+    /**
+     * Workers are configured with the currently running controllers; the initial controllers always with each other.
+     */
     public void start(String... ids) {
         for (String id : ids) {
             Map<String, String> settings = new TreeMap<>(Map.of(
@@ -100,14 +105,14 @@ public final class Machines implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** Runs a verb that has to end with that code; answers what it printed. */
+    /** Runs a command that must exit with this code, and returns its output. */
     public String run(int exitCode, String... arguments) {
         Quorate.Ended ended = Quorate.run(Map.of("CONTROLLER", controllers()), List.of(arguments));
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(exitCode);
         return ended.output();
     }
 
-    /** Ends processes with SIGKILL. */
+    /** Kills processes with SIGKILL. */
     public void kill(String... ids) throws IOException {
         Stream.of(ids).forEach(id -> Objects.requireNonNull(running.get(id)).destroyForcibly());
         for (String id : ids) {
@@ -115,7 +120,7 @@ public final class Machines implements AutoCloseable {
         }
     }
 
-    /** Waits until a process has ended; answers what it printed. */
+    /** Waits for a process to exit and returns its output. */
     public String awaitEnd(String id) throws IOException {
         Objects.requireNonNull(running.get(id))
                 .onExit()
@@ -125,7 +130,7 @@ public final class Machines implements AutoCloseable {
         return Files.readString(folder.resolve(id + ".txt"));
     }
 
-    /** Waits until the answer to a GET has all these texts. */
+    /** Waits until the response to a GET contains all these texts. */
     public void awaitAnswer(String id, String target, String... texts) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address(id) + target))
                 .timeout(PATIENCE)
@@ -138,7 +143,9 @@ public final class Machines implements AutoCloseable {
                         .contains(texts));
     }
 
-    /** Waits until the cluster has the level of this release, and every partition a leader and all replicas. */
+    /**
+     * Waits until the cluster is at this release's feature level and every partition has a leader and all its replicas.
+     */
     public void awaitWhole(String controller) {
         awaitAnswer(controller, "/health", "\"clusterLevel\":" + FeatureLevel.CURRENT);
         awaitAnswer(

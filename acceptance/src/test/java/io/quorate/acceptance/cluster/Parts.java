@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Three controllers and four workers, each a process started by itself, from a distribution of its own. */
+/** Three controllers and four workers, each a separate process that may run a different distribution. */
 public final class Parts implements AutoCloseable {
     public static final List<String> ALL = List.of("c1", "c2", "c3", "w1", "w2", "w3", "w4");
     public static final String JOINER = "c9";
@@ -39,7 +39,7 @@ public final class Parts implements AutoCloseable {
     private final boolean strict;
     private final Thread atExit = new Thread(() -> running.values().forEach(Process::destroyForcibly));
 
-    /** Starts all of them from that distribution, with the certificates in a folder. */
+    /** Starts all nodes from this distribution, with the certificates in a directory. */
     public Parts(Path dist, Path certificates) {
         this(dist, certificates, false);
     }
@@ -52,7 +52,7 @@ public final class Parts implements AutoCloseable {
         ALL.forEach(id -> running.put(id, start(id, dist)));
     }
 
-    /** Puts a part's certificate into its folder. */
+    /** Issues a node's certificate into its directory. */
     public static void certify(Path certificates, String id, CertificateAuthority trusted, CertificateAuthority signer)
             throws Exception {
         Subject.Kind kind = id.startsWith("c") ? Subject.Kind.CONTROLLER : Subject.Kind.WORKER;
@@ -94,10 +94,10 @@ public final class Parts implements AutoCloseable {
                 : List.of("--controller", group("http://127.0.0.1:%2$d"), "--redis-port", "off");
     }
 
-    /** Starts a further controller, which waits to be added; answers its address. */
+    /** Starts an additional controller that waits to be added, and returns its address. */
     public String startJoiner(Path dist) {
         running.put(JOINER, start(JOINER, dist));
-        await(JOINER + " answers")
+        await(JOINER + " responds")
                 .atMost(PATIENCE)
                 .until(() -> !get(JOINER, "/health").isEmpty());
         return address(JOINER);
@@ -125,7 +125,7 @@ public final class Parts implements AutoCloseable {
         return (strict ? "https" : "http") + "://127.0.0.1:" + port(id);
     }
 
-    /** Stops a part in order and starts it from that distribution on the same folder; on return all is well again. */
+    /** Shuts a node down gracefully, restarts it from this distribution, and waits until the cluster is healthy. */
     public void replace(String id, Path dist) {
         stop(id);
         running.put(id, start(id, dist));
@@ -134,7 +134,7 @@ public final class Parts implements AutoCloseable {
 
     private void stop(String id) {
         Process process = Objects.requireNonNull(running.get(id));
-        assertThat(process).as("%s went on until it was stopped", id).matches(Process::isAlive);
+        assertThat(process).as("%s was still running", id).matches(Process::isAlive);
         process.destroy();
         try {
             assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
@@ -146,39 +146,41 @@ public final class Parts implements AutoCloseable {
         }
     }
 
-    /** Starts a part that cannot stay, and answers what it printed. */
+    /** Restarts a node that is expected to exit, and returns its output. */
     public String endOfStart(String id, Path dist) throws IOException {
         stop(id);
         Process process = start(id, dist);
         running.put(id, process);
-        await(id + " ends").atMost(PATIENCE).until(() -> !process.isAlive());
+        await(id + " exits").atMost(PATIENCE).until(() -> !process.isAlive());
         return Files.readString(output(id).toPath());
     }
 
-    /** Waits until a part has printed that. */
+    /** Waits until a node has printed the text. */
     public void awaitPrinted(String id, String text) {
         await(id + " prints " + text)
                 .atMost(PATIENCE)
                 .until(() -> Files.readString(output(id).toPath()).contains(text));
     }
 
-    /** Waits until every process answers and every partition has a leader and all replicas. */
+    /** Waits until every node is ready and every partition has a leader and all its replicas. */
     public void awaitWhole() {
-        await("all parts are up and every partition is whole").atMost(PATIENCE).untilAsserted(() -> {
-            for (String id : ALL) {
-                assertThat(get(id, "/health").path("ready").asBoolean(false))
-                        .as(id)
-                        .isTrue();
-            }
-            JsonNode summary = get("c1", "/partitions").path("summary");
-            assertThat(summary.path("partitions").asInt(0)).isEqualTo(8);
-            assertThat(List.of("underReplicated", "leaderless", "moving"))
-                    .as("summary %s", summary)
-                    .allMatch(each -> summary.path(each).asInt(-1) == 0);
-        });
+        await("all nodes are up and every partition is healthy")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> {
+                    for (String id : ALL) {
+                        assertThat(get(id, "/health").path("ready").asBoolean(false))
+                                .as(id)
+                                .isTrue();
+                    }
+                    JsonNode summary = get("c1", "/partitions").path("summary");
+                    assertThat(summary.path("partitions").asInt(0)).isEqualTo(8);
+                    assertThat(List.of("underReplicated", "leaderless", "moving"))
+                            .as("summary %s", summary)
+                            .allMatch(each -> summary.path(each).asInt(-1) == 0);
+                });
     }
 
-    /** The cluster's level, as the controllers tell it. */
+    /** Returns the cluster's feature level. */
     public int level() {
         return get("c1", "/health").path("clusterLevel").asInt(0);
     }

@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Finds ports for a cluster which nobody listens on. */
+/** Finds a block of free ports for a cluster. */
 public final class PortBlock {
     /** Each of the two JVMs that run tests has a range of its own. */
     private static final int FIRST = Integer.getInteger("quorate.fork", 0) % 2 == 0 ? 11_000 : 22_400;
@@ -19,12 +19,12 @@ public final class PortBlock {
             .flatMap(port -> IntStream.of(port - 1_000, port, port + 1_000))
             .toArray();
 
-    /** Tests that run beside these begin elsewhere. */
+    /** Concurrent test runs start at different blocks. */
     private static int next = (int) (ProcessHandle.current().pid() % BLOCKS);
 
     private PortBlock() {}
 
-    /** The first port of a block that is free; the same one again only after all others. */
+    /** Returns the first port of a free block. Blocks are reused round-robin. */
     public static synchronized int free() {
         for (int tries = 0; tries < BLOCKS; tries++) {
             int candidate = FIRST + next * STEP;
@@ -36,7 +36,7 @@ public final class PortBlock {
         throw new IllegalStateException("no free ports from " + FIRST + " on");
     }
 
-    /** A listener elsewhere may be bound to all addresses or to one, so both are asked. */
+    /** Another listener may be bound to the wildcard or the loopback address, so both are checked. */
     private static boolean isFree(int port) {
         return isBindable(new InetSocketAddress(port))
                 && isBindable(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

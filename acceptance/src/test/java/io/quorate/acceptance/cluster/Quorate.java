@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 
 /** The {@code quorate} command of the distribution. */
 public final class Quorate {
-    /** Processes that end after seconds gain nothing from a compiler that takes its time. */
+    /** Short-lived processes gain nothing from the optimizing compiler. */
     static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
 
     private static final long PATIENCE_SECONDS = 90;
     private static final Path DIST =
             Path.of(Objects.requireNonNull(System.getProperty("quorate.dist"), "quorate.dist is not set"));
 
-    /** What a rehearsal keeps for later starts, by whom it is for. */
+    /** The AOT caches that the training run creates. */
     private static final List<Path> CACHES = Stream.of("quorate.aot", "verbs.aot")
             .map(DIST.resolve("lib")::resolve)
             .toList();
@@ -44,24 +44,19 @@ public final class Quorate {
 
     private Quorate() {}
 
-    /** Whether later starts are quicker than the first. */
+    /** Whether the AOT caches exist. */
     public static boolean wasRehearsed() {
         return CACHES.stream().allMatch(Files::exists);
     }
 
-    /**
-     * How a command ended.
-     *
-     * @param exitCode 0 when it was done
-     * @param output everything that it printed
-     */
+    /** The exit code and output of a command. */
     public record Ended(int exitCode, String output) {
         public List<String> lines() {
             return output.lines().filter(line -> !line.isBlank()).toList();
         }
     }
 
-    /** A folder of this run's own for a cluster or an output; it stays for whoever looks into a failure. */
+    /** Creates a directory for a cluster or an output file. It is not deleted, so that failures can be investigated. */
     public static Path freshFolder(String name) {
         try {
             Path target = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath());
@@ -71,7 +66,7 @@ public final class Quorate {
         }
     }
 
-    /** Starts the command; both of its outputs go to the file. */
+    /** Starts the command with stdout and stderr redirected to the file. */
     public static Process start(Path output, Map<String, String> environment, List<String> arguments) {
         return start("quorate", output, environment, arguments);
     }
@@ -94,7 +89,7 @@ public final class Quorate {
         }
     }
 
-    /** Runs a command to its end. */
+    /** Runs a command to completion. */
     public static Ended run(Map<String, String> environment, List<String> arguments) {
         return run("quorate", environment, arguments);
     }
@@ -108,7 +103,7 @@ public final class Quorate {
                 process.destroyForcibly();
             }
             String printed = Files.readString(output, StandardCharsets.UTF_8);
-            assertThat(ended).as("%s ends; it printed: %s", arguments, printed).isTrue();
+            assertThat(ended).as("%s exits; output: %s", arguments, printed).isTrue();
             return new Ended(process.exitValue(), printed);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -13,13 +13,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.StringNode;
 
-/** Whether answers are as a document says. */
+/** Validates responses against an OpenAPI document. */
 public final class Contract {
     private static final JsonMapper MAPPER = new JsonMapper();
     /** Each line is a document of its own. */
     private static final String LINES = "application/x-ndjson";
 
-    /** What HTTP itself needs is not described. */
+    /** Standard HTTP headers, which need not be documented. */
     private static final Set<String> OF_HTTP =
             Set.of("cache-control", "content-length", "content-type", "connection", "date", "transfer-encoding");
 
@@ -35,12 +35,12 @@ public final class Contract {
         return document;
     }
 
-    /** The documented path that a request went to, or what it asked for. */
+    /** Returns the path template that matches the request. */
     public String pathOf(Exchanged exchanged) {
         return document.template(exchanged.path()).orElse("(unknown)");
     }
 
-    /** What is not as the document says; empty when all is. */
+    /** Returns the deviations from the document. */
     public List<String> complaints(Exchanged exchanged) {
         Optional<String> path = document.template(exchanged.path());
         Optional<DocumentedCall> operation = document.operation(exchanged.method(), exchanged.path());
@@ -55,7 +55,7 @@ public final class Contract {
                 document.components().path("responses").path(path.isPresent() ? "MethodNotAllowed" : "NoSuchPath");
         List<String> complaints = new ArrayList<>(complaints(response, exchanged));
         if (exchanged.status() != wanted) {
-            complaints.add("it is not documented, and not answered with " + wanted);
+            complaints.add("the operation is undocumented, but the status is not " + wanted);
         }
         path.ifPresent(documented -> allow(documented, exchanged, complaints));
         return complaints;
@@ -65,7 +65,7 @@ public final class Contract {
         Set<String> allowed =
                 Arrays.stream(exchanged.header("Allow").split(",\\s*")).collect(Collectors.toCollection(TreeSet::new));
         if (!allowed.equals(document.methods(path))) {
-            complaints.add(path + " allows " + allowed + ", documented are " + document.methods(path));
+            complaints.add(path + " allows " + allowed + ", but the document lists " + document.methods(path));
         }
     }
 
@@ -76,7 +76,7 @@ public final class Contract {
                 exchanged.method().equals("HEAD") || response.path("content").isMissingNode();
         if (bodiless) {
             if (exchanged.body().length > 0) {
-                complaints.add("there is a body");
+                complaints.add("unexpected body");
             }
         } else {
             body(response.path("content"), exchanged, complaints);
@@ -122,11 +122,11 @@ public final class Contract {
         try {
             complaints.addAll(schemas.complaints(documented.path("schema"), MAPPER.readTree(json)));
         } catch (JacksonException malformed) {
-            complaints.add("the body is no JSON: " + malformed.getOriginalMessage());
+            complaints.add("the body is not valid JSON: " + malformed.getOriginalMessage());
         }
     }
 
-    /** What is wrong with the examples of the document's own answers and bodies. */
+    /** Validates the document's own request and response examples. */
     public List<String> complaintsOfExamples() {
         List<String> complaints = new ArrayList<>();
         document.components()

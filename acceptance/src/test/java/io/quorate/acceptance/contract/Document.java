@@ -31,7 +31,7 @@ public final class Document {
         return root.path("paths").path(path);
     }
 
-    /** What a reference leads to, or the node itself. */
+    /** Resolves a {@code $ref}, or returns the node itself. */
     JsonNode resolved(JsonNode node) {
         String reference = node.path("$ref").asString("");
         return reference.isEmpty() ? node : root.at(reference.substring(1));
@@ -57,7 +57,7 @@ public final class Document {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The documented path that a requested one belongs to: the one with the longest part that is not a parameter. */
+    /** Returns the path template that matches a request path with the longest literal prefix. */
     Optional<String> template(String requested) {
         return root.path("paths").propertyNames().stream()
                 .filter(path -> fits(path, requested))

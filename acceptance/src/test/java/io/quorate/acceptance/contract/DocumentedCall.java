@@ -7,18 +7,18 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A method of a path, as a document describes it.
+ * An OpenAPI operation.
  *
- * @param path with {@code {key}} or another parameter at its end, if it has one
- * @param description its node, references resolved by {@code document}
+ * @param path the path template, which may end with a parameter such as {@code {key}}
+ * @param description the operation's node; {@code document} resolves its references
  */
 public record DocumentedCall(Document document, String method, String path, JsonNode description) {
-    /** The description of the answer with that status; missing when there is none. */
+    /** Returns the description of the response with this status, or a missing node. */
     JsonNode response(int status) {
         return document.resolved(description.path("responses").path(Integer.toString(status)));
     }
 
-    /** A request for it as its examples show it. */
+    /** Builds a request from the operation's examples. */
     public Sample sample() {
         StringBuilder target = new StringBuilder(path);
         List<String> query = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * One request and what was answered to it.
+ * A request and its response.
  *
  * @param target path and query, as sent
  */
@@ -17,7 +17,7 @@ public record Exchanged(String method, String target, int status, HttpHeaders he
         return mark < 0 ? target : target.substring(0, mark);
     }
 
-    /** The value of a header of the answer, empty when there is none. */
+    /** Returns a response header, or an empty string. */
     public String header(String name) {
         return headers.firstValue(name).orElse("");
     }
@@ -35,6 +35,6 @@ public record Exchanged(String method, String target, int status, HttpHeaders he
     @Override
     public String toString() {
         String shown = target.length() > 100 ? target.substring(0, 100) + "…" : target;
-        return method + " " + shown + " answered " + status + " " + headers.map() + " " + text();
+        return method + " " + shown + " returned " + status + " " + headers.map() + " " + text();
     }
 }

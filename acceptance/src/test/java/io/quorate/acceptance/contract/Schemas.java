@@ -10,11 +10,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The schemas of one document.
  *
- * <p>They are taken more strictly than a client is to take them: a member that is not documented is a mistake.
+ * <p>They are applied more strictly than a client should: an undocumented member is an error.
  */
 final class Schemas {
     private static final JsonMapper MAPPER = new JsonMapper();
-    /** Others are made of it, and have further members. */
+    /** Other schemas extend this one with more members. */
     private static final String OPEN = "Problem";
 
     private final SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
@@ -40,7 +40,7 @@ final class Schemas {
         schema.forEach(Schemas::close);
     }
 
-    /** What is wrong with a value. */
+    /** Returns the validation errors of a value. */
     List<String> complaints(JsonNode schema, JsonNode value) {
         JsonNode closed = schema.deepCopy();
         close(closed);

@@ -1,4 +1,4 @@
-/** Whether what a process answers is what its OpenAPI document says. */
+/** Validation of responses against the OpenAPI document that a node serves. */
 @NullMarked
 package io.quorate.acceptance.contract;
 

@@ -45,7 +45,7 @@ class AnswerRulesTest {
                 .hasSize(1)
                 .first()
                 .asString()
-                .contains("the status");
+                .contains("unexpected status");
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class AnswerRulesTest {
             })
     void whatTellsOfTheInsideIsAComplaint(String text) {
         assertThat(complaints(0, problem("400 Bad Request", PROBLEM.replace("No.", text))))
-                .anyMatch(complaint -> complaint.startsWith("it tells of the inside"));
+                .anyMatch(complaint -> complaint.startsWith("the response leaks internals"));
     }
 
     @ParameterizedTest
@@ -94,7 +94,7 @@ class AnswerRulesTest {
 
     @Test
     void aRequestWithoutAnAnswerIsAComplaintUnlessTheServerSaidThatItCloses() {
-        assertThat(complaints(2, OK + OK)).hasSize(1).first().asString().contains("3 requests had 2 answers");
+        assertThat(complaints(2, OK + OK)).hasSize(1).first().asString().contains("3 requests received 2 responses");
         String closing = OK.replace("Content-Length", "Connection: close\r\nContent-Length");
         assertThat(complaints(2, OK + closing)).isEmpty();
         assertThat(AnswerRules.complaints(burst(0), new Received(new byte[0], false)))

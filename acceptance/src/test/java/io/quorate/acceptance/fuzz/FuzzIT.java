@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** Requests made at random against a cluster in this process. */
+/** Runs the fuzzer against an in-process cluster. */
 class FuzzIT {
     @Test
     void ten_thousand_requests_are_answered_as_they_have_to_be_and_the_cluster_goes_on(TestReporter reporter)

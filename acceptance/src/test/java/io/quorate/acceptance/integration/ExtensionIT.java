@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** The JUnit extension, used as the manual says. */
+/** The JUnit extension, used as documented. */
 @Quorate
 class ExtensionIT {
     private static final Bytes KEY = Bytes.utf8("k");

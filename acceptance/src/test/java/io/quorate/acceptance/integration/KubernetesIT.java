@@ -37,7 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** The manifests fit Kubernetes' model, and what they assume holds with network namespaces as pods. */
+/**
+ * Validates the manifests against the Kubernetes model, and tests their assumptions with network namespaces as pods.
+ */
 class KubernetesIT {
     private static final List<String> PODS = IntStream.range(0, 9)
             .mapToObj(i -> i < 3 ? "quorate-controller-" + i : "quorate-worker-" + (i - 3))
@@ -139,7 +141,7 @@ class KubernetesIT {
         return pod + "." + set(pod).getSpec().getServiceName() + ".test.svc";
     }
 
-    /** Does what the kubelet, the DNS and the image do. */
+    /** Emulates the kubelet, the cluster DNS and the image. */
     private void start(String pod, Namespaces network, String place, String disk) throws IOException {
         addresses.put(pod, network.host(place));
         Files.move(
@@ -200,7 +202,7 @@ class KubernetesIT {
                 .untilAsserted(() -> Programs.get(probe));
     }
 
-    /** A program with the client's defaults and the JVM's cache of names. It counts until its input ends. */
+    /** A client with default settings and the JVM's DNS cache. It increments counters until stdin is closed. */
     static final class Counting {
         private static final int KEYS = 200;
 

@@ -19,8 +19,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The network namespaces eu and us, 80 ms apart, and both next to the test. Packets cross through two TUN devices and this
- * process, since not every kernel can delay them.
+ * Two network namespaces, eu and us, with 80 ms of round-trip time between them and none to the test. Packets are
+ * relayed through two TUN devices by this process, because not every kernel can delay them.
  */
 final class Ocean implements AutoCloseable {
     static final long ROUND_TRIP_MILLIS = 80;
@@ -71,7 +71,7 @@ final class Ocean implements AutoCloseable {
         return tun;
     }
 
-    /** Ends when the device goes with its namespace. */
+    /** Relays packets until the device is deleted with its namespace. */
     private void carry(long from, long to) {
         MemorySegment in = Arena.global().allocate(PACKET_BYTES);
         MemorySegment out = Arena.global().allocate(PACKET_BYTES);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Programs that a test starts, each with its output in a file, and that end with it. */
+/** The programs that a test starts. Each writes its output to a file and is killed when the test ends. */
 final class Programs implements AutoCloseable {
     static final String QUORATE = System.getProperty("quorate.dist") + "/bin/quorate";
     static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -46,14 +46,14 @@ final class Programs implements AutoCloseable {
         return process;
     }
 
-    /** The words of a line, with the program of the distribution for {@code quorate}. */
+    /** Splits a command line, replacing {@code quorate} with the distribution's launcher. */
     static List<String> words(String line) {
         return Stream.of(line.split(" "))
                 .map(word -> word.equals("quorate") ? QUORATE : word)
                 .toList();
     }
 
-    /** Runs a command that has to succeed, and answers what it printed. */
+    /** Runs a command that must succeed, and returns its output. */
     String run(List<String> command) throws IOException {
         String name = "run-" + started.size();
         Process process = start(name, Map.of(), command);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One cluster, and two, with an ocean in between. What is measured goes to the log. */
+/** A stretched cluster and two mirrored clusters across a simulated WAN link. Measurements are logged. */
 @Tag("long")
 class TwoRegionsIT {
     private static final Logger LOG = LoggerFactory.getLogger(TwoRegionsIT.class);
@@ -127,7 +127,7 @@ class TwoRegionsIT {
                 micros[micros.length * 9 / 10] / 1e3);
     }
 
-    /** Does it every two seconds while the cut lasts, and fails with its first failure. */
+    /** Repeats the step every two seconds during the network partition, and fails on its first failure. */
     private static void throughout(Runnable step) {
         await().during(CUT)
                 .atMost(CUT.plus(Programs.PATIENCE))

@@ -82,7 +82,7 @@ class UnderscoredHostsIT {
         programs.start(id, all, Programs.words("quorate " + role));
     }
 
-    /** What a command prints that trusts the CA in this folder. */
+    /** Returns the output of a command that trusts the CA in this directory. */
     private String quorate(String command, String controller, String caFolder) throws IOException {
         Files.deleteIfExists(programs.folder.resolve("cli.txt"));
         Process process = programs.start(

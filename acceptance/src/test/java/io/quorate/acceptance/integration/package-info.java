@@ -1,4 +1,4 @@
-/** Quorate among other programs, in pods, and in more than one place. */
+/** Integration tests with third-party programs, Kubernetes manifests and multiple regions. */
 @NullMarked
 package io.quorate.acceptance.integration;
 

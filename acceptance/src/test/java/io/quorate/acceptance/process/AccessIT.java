@@ -40,7 +40,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Who may do what on a cluster that asks everybody who they are. */
+/** Role-based access control on a cluster that requires authentication. */
 @SuppressWarnings("deprecation")
 class AccessIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -51,7 +51,7 @@ class AccessIT {
             HttpClient.newBuilder().sslContext(TLS).build();
     private static final Map<String, String> TOKENS = new TreeMap<>();
 
-    /** Commands that are answered before a sign-in. */
+    /** The commands that are allowed before authentication. */
     private static final Set<String> OPEN = Set.of("AUTH", "HELLO", "QUIT", "RESET");
 
     private static ClusterUnderTest cluster() {
@@ -81,10 +81,10 @@ class AccessIT {
         return CLUSTER.address(id).replace("http:", "https:");
     }
 
-    /** Makes users with one role each, and a token for each of them. */
+    /** Creates users with one role and one token each. */
     @BeforeAll
     static void makeUsers() {
-        await("the administrator is there")
+        await("the administrator exists")
                 .atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(ask("GET", "/admin/access", "", "").body()).contains("\"admin\":{\"roles\""));
@@ -104,7 +104,7 @@ class AccessIT {
         assertThat(ask("POST", "/admin/settings", "{\"security\":\"required\"}", "")
                         .statusCode())
                 .isEqualTo(200);
-        await("every worker asks")
+        await("every worker requires authentication")
                 .atMost(PATIENCE)
                 .until(() -> List.of("w1", "w2", "w3", "w4").stream()
                         .allMatch(worker -> status("", "GET", address(worker) + "/kv/x") == 401));
@@ -192,7 +192,7 @@ class AccessIT {
         };
     }
 
-    /** What a command is answered that has as many words as it needs; empty if that is no error. */
+    /** Sends the command with its minimum arity and returns the error reply, or an empty string. */
     private static String answer(Jedis client, CommandSpec command, String key) {
         List<String> words = new ArrayList<>();
         for (int place = 1; place < Math.abs(command.arity()); place++) {

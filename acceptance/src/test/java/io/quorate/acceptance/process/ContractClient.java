@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
- * Sends requests to the parts of a cluster and compares every answer with the document that the part serves;
- * thread-safe.
+ * Sends requests to the nodes of a cluster and validates every response against the node's OpenAPI document.
+ * Thread-safe.
  */
 final class ContractClient implements AutoCloseable {
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(20);
@@ -46,12 +46,12 @@ final class ContractClient implements AutoCloseable {
         return new Contract(new Document(cluster.get(id, "/openapi.json").body()));
     }
 
-    /** What the part's role is described by. */
+    /** Returns the contract of the node's role. */
     Contract contractOf(String id) {
         return id.startsWith("w") ? worker : controller;
     }
 
-    /** The statuses that were answered, as {@code GET /kv/{key} 200}. */
+    /** Returns the observed statuses, such as {@code GET /kv/{key} 200}. */
     Set<String> seen() {
         return Set.copyOf(seen);
     }
@@ -78,7 +78,7 @@ final class ContractClient implements AutoCloseable {
                 sample.body());
     }
 
-    /** An answer that is not as documented is an error. */
+    /** Fails if the response does not match the document. */
     private Exchanged send(String id, String method, String target, String[] headers, String body) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(cluster.address(id) + target)).timeout(REQUEST_LIMIT);
@@ -105,7 +105,7 @@ final class ContractClient implements AutoCloseable {
         }
     }
 
-    /** Who keeps a key of a cluster with three replicas. */
+    /** The replicas of a key in a cluster with three replicas. */
     record Place(String leader, List<String> followers) {}
 
     Place place(String key) {

@@ -25,15 +25,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a cluster answers is what its documents at {@code /openapi.json} say: statuses, headers, bodies; and every status
- * of the table comes when it should.
+ * The statuses, headers and bodies of a cluster match {@code /openapi.json}, and every documented status occurs when it
+ * should.
  */
 class ContractIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "PATCH", "DELETE", "OPTIONS");
     private static final Set<Integer> WITHOUT_FAULTS =
             Set.of(200, 201, 204, 304, 400, 404, 405, 409, 410, 412, 413, 414, 421, 422, 431);
-    /** Nothing is replaced while parts are away. */
+    /** The long heartbeat timeout prevents the replacement of stopped nodes. */
     private static final String[] FLAGS = {"--partitions", "8", "--heartbeat-timeout", "60"};
 
     @Test
@@ -81,7 +81,7 @@ class ContractIT {
         }
     }
 
-    /** A write that one replica cannot have is applied all the same, and says so. */
+    /** A write that misses a requested acknowledgement is still applied, and the response says so. */
     private static void tooFewAcks(ContractClient client, Consumer<String> end) {
         String key = IntStream.range(0, 1_000)
                 .mapToObj(number -> "few" + number)
@@ -123,7 +123,7 @@ class ContractIT {
                 .containsAll(WITHOUT_FAULTS);
     }
 
-    /** Calls an operation as its example shows it, with a parameter that nobody knows, and with the other methods. */
+    /** Calls an operation with its example, with an unknown parameter, and with the other methods. */
     private static void everyMethod(ContractClient client, String id, DocumentedCall operation) {
         DocumentedCall.Sample sample = operation.sample();
         client.send(id, sample);
@@ -132,10 +132,10 @@ class ContractIT {
         METHODS.forEach(method -> client.send(id, method, operation.sample().target()));
     }
 
-    /** A worker that registers, so that the controller has an answer for it. */
+    /** Registers a worker, to obtain a successful heartbeat response. */
     private static void heard(ContractClient client) {
         String cluster = client.send("c1", "GET", "/health").text().replaceAll(".*\"cluster\":\"([^\"]*)\".*", "$1");
-        await("a new worker is heard").atMost(LIMIT).until(() -> {
+        await("a new worker is registered").atMost(LIMIT).until(() -> {
             Heartbeat heartbeat = new Heartbeat(
                     "w9",
                     Optional.of(UUID.fromString(cluster)),
@@ -193,7 +193,7 @@ class ContractIT {
 
     private record Request(String method, String target) {}
 
-    /** Writers go on until one of them has written what the leader cannot get to a second disk in time. */
+    /** Writes until the leader times out replicating a write, which leaves its outcome unknown. */
     private static void doesNotKnowWhenFollowersHang(ClusterUnderTest cluster, ContractClient client) {
         String key = "hanging";
         ContractClient.Place place = client.place(key);

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** 64 clients count on each of four keys, and the worker that leads them is killed on the way. */
+/** 64 clients increment each of four counters while the counters' leader is killed. */
 class CountersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    /** How many additions of each way are known to be applied before the leader is killed, and as many afterwards. */
+    /** The number of acknowledged increments per method before the leader is killed, and again afterwards. */
     private static final Map<Way, Integer> BEFORE =
             Map.of(Way.ADD, 1_000, Way.ADD_ONCE, 1_000, Way.COMPARE_AND_SET, 60, Way.COMPARE_AND_SET_ONCE, 60);
 
@@ -50,7 +50,7 @@ class CountersIT {
     }
 
     private static void awaitMore(CountingLoad load, int than) {
-        await(load.way() + " goes on")
+        await(load.way() + " makes progress")
                 .atMost(PATIENCE)
                 .until(() -> load.applied() >= than + Objects.requireNonNull(BEFORE.get(load.way())));
     }

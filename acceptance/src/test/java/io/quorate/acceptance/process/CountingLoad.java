@@ -14,19 +14,19 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** Clients that add 1 to a key, all to the same one, in one of several ways. */
+/** Clients that increment one shared counter with one of several methods. */
 final class CountingLoad {
     private static final int CLIENTS = 64;
 
-    /** How a client adds. */
+    /** The increment method. */
     enum Way {
         /** {@code POST ?add=1}. */
         ADD,
-        /** {@code POST ?add=1} with an idempotency key, repeated until the answer says what became of it. */
+        /** {@code POST ?add=1} with an idempotency key, retried until the outcome is known. */
         ADD_ONCE,
         /** A read, then a PUT if nothing has changed since. */
         COMPARE_AND_SET,
-        /** A read and a conditional PUT with an idempotency key, repeated until the answer says what became of it. */
+        /** A read and a conditional PUT with an idempotency key, retried until the outcome is known. */
         COMPARE_AND_SET_ONCE;
 
         boolean isRepeatable() {
@@ -51,7 +51,7 @@ final class CountingLoad {
     private final List<Thread> clients = new ArrayList<>();
     private volatile boolean ended;
 
-    /** @param patience whether there is time left to find out what became of an addition */
+    /** @param patience whether there is time left to determine the outcome of an increment */
     CountingLoad(ClusterUnderTest cluster, Way way, String key, BooleanSupplier patience) {
         this.cluster = cluster;
         this.workers = cluster.workers();
@@ -74,7 +74,7 @@ final class CountingLoad {
         }
     }
 
-    /** Lets each client finish the addition that it is at. */
+    /** Stops the clients after their current increment. */
     void end() throws InterruptedException {
         ended = true;
         for (Thread client : clients) {
@@ -119,7 +119,7 @@ final class CountingLoad {
         return write("PUT", key, headers, Integer.toString(next));
     }
 
-    /** Once an answer left it open, "not applied" speaks of the repetition alone. */
+    /** After an unknown outcome, "not applied" refers only to the retry. */
     private Fate write(String method, String target, Map<String, String> headers, String body) {
         Fate fate = fate(method, target, headers, body);
         boolean open = fate == Fate.UNKNOWN;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A worker leaves a cluster that is in use. */
+/** Drains a worker under load. */
 class DrainIT {
     private static final int PARTITIONS = 8;
     private static final Duration LIMIT = Duration.ofSeconds(60);

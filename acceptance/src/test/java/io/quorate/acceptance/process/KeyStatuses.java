@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The rows of the table of statuses that a cluster answers without being hurt. */
+/** Provokes the documented statuses that need no fault. */
 final class KeyStatuses {
     private static final int TOO_LONG_KEY = 4_097;
     private static final int TOO_LONG_VALUE = (1 << 20) + 1;
@@ -69,7 +69,7 @@ final class KeyStatuses {
         is(ask("HEAD", "/kv/a"), 404);
     }
 
-    /** How many copies a write wants, how fresh a read is to be, and how both went. */
+    /** Write acknowledgement counts, read consistency levels, and {@code explain}. */
     private void trusted() {
         Exchanged written = json("PUT", "/kv/w?w=all&explain=true", "{\"value\":1}");
         is(written, 201);
@@ -209,7 +209,7 @@ final class KeyStatuses {
         is(json("POST", "/batch", together.formatted("put", "\"value\":\"" + "v".repeat(TOO_LONG_VALUE) + "\"")), 413);
     }
 
-    /** Writes more than the 1 MiB of entries that a partition keeps, so that a watch falls behind. */
+    /** Writes more than the 1 MiB of entries that a partition retains, so that a watch falls behind. */
     private void watched() {
         Exchanged now = ask("GET", "/watch?prefix=w&duration=1ms", "Accept", "application/x-ndjson");
         is(now, 200);
@@ -275,7 +275,7 @@ final class KeyStatuses {
         both(id -> is(client.send(id, "PUT", "/health"), 405));
     }
 
-    /** Asks the one of four workers that has no replica of the key. */
+    /** Includes the one worker of four that has no replica of the key. */
     private void elsewhere() {
         json("PUT", "/kv/local", "{\"value\":1}");
         List<Integer> statuses = Stream.of("w1", "w2", "w3", "w4")
@@ -292,7 +292,7 @@ final class KeyStatuses {
         is(client.send("c1", "GET", "/ui/../health"), 404);
     }
 
-    /** Asks the controller for what it passes on to workers. */
+    /** The routes that the controller proxies to workers for the web page. */
     private void forThePage() {
         is(json("PUT", "/kv/page/1", "{\"value\":1}"), 201);
         is(json("PUT", "/kv/page/2?ttl=1h", "{\"value\":2}"), 201);

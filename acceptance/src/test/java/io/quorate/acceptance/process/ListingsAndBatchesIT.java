@@ -80,7 +80,7 @@ class ListingsAndBatchesIT {
         }
     }
 
-    /** Clients that each write batches of puts and an addition, and move one from a number to another. */
+    /** Clients that write batches of puts and an increment, and atomically transfer 1 between two counters. */
     private static final class Load {
         private final QuorateClient client;
         private final Map<Bytes, Value> written = new ConcurrentSkipListMap<>();
@@ -244,7 +244,7 @@ class ListingsAndBatchesIT {
         return all.result.join();
     }
 
-    /** Asks for one key after the other. */
+    /** Requests one key at a time. */
     private static final class OneByOne implements Flow.Subscriber<ListedKey> {
         private final Map<Bytes, Value> taken = new TreeMap<>();
         private final CompletableFuture<Map<Bytes, Value>> result = new CompletableFuture<>();

@@ -31,14 +31,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * An earlier release and the present one in one cluster, whose processes are replaced one by one, and back, under load.
- * All processes have certificates, which release 0.1.0 ignores.
+ * A rolling upgrade from an earlier release, including partial rollbacks, under load. All nodes have certificates,
+ * which release 0.1.0 ignores.
  */
 class MixedReleasesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int COUNTERS = 2;
 
-    /** Between two requests of a client, so that the load leaves a core to the processes that start. */
+    /** The pause between a client's requests, which leaves CPU for the starting processes. */
     private static final Duration PACE = Duration.ofMillis(25);
 
     private static final String CURL =
@@ -83,7 +83,7 @@ class MixedReleasesIT {
             load.add(Thread.ofVirtual().start(() -> curl(parts.address("w1"))));
 
             List.of("w1", "c1", "w2", "c2", "w3").forEach(id -> parts.replace(id, present));
-            // Its successor is of the present release, and what that decides is read by the earlier one.
+            // The next active controller runs the current release, and the earlier release must read what it commits.
             parts.replace("c3", earlier);
             assertThat(parts.level()).isEqualTo(level);
             List<String> back = List.of("c1", "w1");
@@ -108,7 +108,7 @@ class MixedReleasesIT {
         }
     }
 
-    /** What is new is refused as long as one process is old, and works afterwards. */
+    /** New features are rejected while any node runs the old release, and work afterwards. */
     private static void replaceTheLast(Parts parts, Path present) throws IOException {
         List<String> features = newFeatures(parts.startJoiner(present), relative(Quorate.freshFolder("mixed-backup")));
         for (String feature : features) {
@@ -122,7 +122,7 @@ class MixedReleasesIT {
         assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);
     }
 
-    /** Both releases write to one backup, which continues in the formats of the new level. */
+    /** Both releases write to one backup, which continues in the formats of the new feature level. */
     private static void replaceTheLastDuringABackup(Parts parts, Path present) {
         Path backup = relative(Quorate.freshFolder("mixed-backup"));
         succeed(parts, "backup start " + backup);
@@ -148,7 +148,7 @@ class MixedReleasesIT {
         assertThat(done.exitCode()).as("%s: %s", command, done.output()).isZero();
     }
 
-    /** Commands that need a higher level than that of the first release. */
+    /** Returns commands that need a higher feature level than the first release has. */
     private static List<String> newFeatures(String joiner, Path backup) throws IOException {
         Path password = Files.writeString(Quorate.freshFolder("password").resolve("ann"), "a long password of ann");
         return List.of(
@@ -192,7 +192,7 @@ class MixedReleasesIT {
         }
     }
 
-    /** Counts through one worker, also while that is replaced. */
+    /** Increments counters through one worker, even while it is being upgraded. */
     private void curl(String worker) {
         while (goesOn.get() && failures.isEmpty()) {
             LockSupport.parkNanos(2 * PACE.toNanos());

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A Java client that writes one new key after the other, each with its own name as the value. */
+/** A Java client that continuously writes new keys, each with its name as the value. */
 final class NewKeys implements AutoCloseable {
     private static final long PAUSE_MILLIS = 5;
 
@@ -24,7 +24,7 @@ final class NewKeys implements AutoCloseable {
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, WriteResult> results = new ConcurrentHashMap<>();
 
-    /** @param address the only one that the client is ever given */
+    /** @param address the client's only seed address */
     NewKeys(String address) {
         client = QuorateClient.builder().address(address).build();
         var _ = writer.scheduleWithFixedDelay(this::write, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -40,7 +40,7 @@ final class NewKeys implements AutoCloseable {
         await("further writes").atMost(Duration.ofSeconds(60)).until(() -> results.size() >= wanted);
     }
 
-    /** Ends the writing, all of which must have been acknowledged. */
+    /** Stops writing and asserts that every write was acknowledged. */
     void stop() {
         writer.close();
         assertThat(results.values())

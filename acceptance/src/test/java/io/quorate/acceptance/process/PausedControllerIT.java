@@ -22,13 +22,13 @@ class PausedControllerIT {
             List<Integer> terms = terms(cluster);
 
             cluster.pause("c1");
-            await("writes go on meanwhile")
+            await("writes continue during the pause")
                     .during(PAUSE)
                     .atMost(PAUSE.multipliedBy(2))
                     .until(() -> cluster.put("w1", "meanwhile", "written").isSuccess());
             cluster.resume("c1");
 
-            await("the controller answers")
+            await("the controller responds")
                     .atMost(SETTLED)
                     .until(() -> cluster.tryGet("c1", "/health").isSuccess());
             await("no term changes")
@@ -40,7 +40,7 @@ class PausedControllerIT {
         }
     }
 
-    /** Until its first replica leads each partition, terms change without any pause. */
+    /** Until each partition is led by its first replica, rebalancing changes terms even without a pause. */
     private static void awaitPreferredLeaders(ClusterUnderTest cluster) {
         await("the first replica of each partition leads")
                 .atMost(BALANCED)

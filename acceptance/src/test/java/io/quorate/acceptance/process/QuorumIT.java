@@ -20,7 +20,10 @@ import tools.jackson.databind.JsonNode;
 class QuorumIT {
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(30);
 
-    /** So long a heartbeat timeout that nothing is replaced: the surviving leaders would go on with the spare worker. */
+    /**
+     * The long heartbeat timeout prevents replacement, with which the surviving leaders would continue on the fourth
+     * worker.
+     */
     @Test
     void two_of_three_replicas_down_refuse_writes_until_one_returns_while_other_partitions_go_on() {
         try (ClusterUnderTest cluster =
@@ -41,7 +44,7 @@ class QuorumIT {
 
             down.forEach(cluster::kill);
 
-            // Once at once, and once after the controller has noticed.
+            // Check immediately, and again after the controller has detected the failure.
             assertThat(writeAll(cluster, blocked)).allMatch(status -> status == 503 || status == 504);
             await("both suspected")
                     .atMost(RETURN_LIMIT)
@@ -108,13 +111,15 @@ class QuorumIT {
                 .until(() -> cluster.put("w1", key, "back").isSuccess());
     }
 
-    /** The statuses of a write to each key, all at once: a refusal may take as long as the request timeout. */
+    /**
+     * Writes all keys concurrently, because a rejection may take as long as the request timeout. Returns the statuses.
+     */
     private static List<Integer> writeAll(ClusterUnderTest cluster, List<String> keys) {
         return InParallel.map(keys, key -> {
             try {
                 return cluster.put("w4", key, "value").status();
             } catch (IOException e) {
-                throw new AssertionError("no answer for " + key, e);
+                throw new AssertionError("no response for " + key, e);
             }
         });
     }

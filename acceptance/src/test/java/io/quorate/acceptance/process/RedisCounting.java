@@ -8,7 +8,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Redis clients that add to one number, and try again whatever happens; each on a worker of its own. Thread-safe. */
+/** Redis clients that increment one counter and reconnect to the next worker after a failure. Thread-safe. */
 @SuppressWarnings("deprecation")
 final class RedisCounting {
     private final String key;
@@ -22,7 +22,7 @@ final class RedisCounting {
         this.ports = ports;
     }
 
-    /** Adds until it is stopped. */
+    /** Increments until stopped. */
     void run(int client) {
         int next = client;
         while (!stopped) {
@@ -61,7 +61,7 @@ final class RedisCounting {
         return acknowledged.get();
     }
 
-    /** Increments of which nobody knows whether they were done. */
+    /** Returns the number of increments with an unknown outcome. */
     long undecided() {
         return undecided.get();
     }

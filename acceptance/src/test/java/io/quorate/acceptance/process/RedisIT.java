@@ -39,7 +39,7 @@ import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
 import redis.clients.jedis.resps.ScanResult;
 
-/** Clients made for Redis against a cluster, through whichever worker; of another one the leader is killed. */
+/** Tests Jedis and Lettuce against any worker of a cluster, and across a failover. */
 @SuppressWarnings("deprecation")
 class RedisIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);

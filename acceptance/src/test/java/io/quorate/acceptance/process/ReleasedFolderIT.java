@@ -20,12 +20,12 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Folders of earlier releases open with the present one: {@code rocksdb} and {@code json} are of 0.1.0 (commit 59aea36),
- * {@code 0.2.0} is of commit 767935b0.
+ * The current release opens data directories of earlier releases: {@code rocksdb} and {@code json} are from 0.1.0
+ * (commit 59aea36), and {@code 0.2.0} is from commit 767935b0.
  *
- * <p>Each was stopped in order once and killed later, so that the store and the log both hold something. The clock of
- * that release stood in the year 2100: names and sessions are remembered for minutes, and log time does not go back.
- * {@code told.json} is what it answered last.
+ * <p>Each cluster was shut down gracefully once and killed later, so that both the store and the log contain data. Its
+ * clock was set to the year 2100, because idempotency records and sessions expire within minutes and log time never
+ * goes back. {@code told.json} holds its last responses.
  */
 class ReleasedFolderIT {
     private static final Instant RELEASE_CLOCK = Instant.parse("2100-01-01T00:00:00Z");
@@ -48,7 +48,7 @@ class ReleasedFolderIT {
                         .isEqualTo("3");
             }
             assertThat(withDaysLeft(cluster.get("w1", "/kv?values=true").json(), Instant.now()))
-                    .as("nothing was added twice, and all else is as it was")
+                    .as("no increment was applied twice, and nothing else changed")
                     .isEqualTo(withDaysLeft(told, RELEASE_CLOCK));
 
             String session = told.path("sessions").path(1).asString();
@@ -127,7 +127,7 @@ class ReleasedFolderIT {
         return folder;
     }
 
-    /** Adds under a name or in a session, unless that was done before; answers the sum. */
+    /** Sends an increment with an idempotency key or a session, and returns the sum. */
     private static String add(ClusterUnderTest cluster, String keyAndAmount, String header, String value)
             throws IOException {
         HttpResponse<String> answer = cluster.ask("w1", "POST", keyAndAmount, Map.of(header, value), "");

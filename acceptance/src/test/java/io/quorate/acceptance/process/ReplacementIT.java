@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A cluster outlives all its machines. */
+/** Replaces every machine of a running cluster. */
 class ReplacementIT {
     @Test
     void no_write_fails_or_is_lost_while_every_process_is_replaced() throws IOException {
@@ -48,7 +48,7 @@ class ReplacementIT {
         }
     }
 
-    /** The workers are not told: they have to follow the group to be drained. */
+    /** The workers are not reconfigured: they must discover the new controllers in order to be drained. */
     private static void replaceControllers(Machines machines) throws IOException {
         machines.start("c4", "c5", "c6");
         machines.kill("c1");

@@ -20,7 +20,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Reads of the Java client that promise less than the last value, and what they promise. */
+/** The guarantees of bounded-staleness and local reads through the Java client. */
 class ReplicaReadsIT {
     private static final Bytes KEY = Bytes.utf8("read");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -59,7 +59,7 @@ class ReplicaReadsIT {
         });
     }
 
-    /** A replica that has not got there yet leaves it to the leader. */
+    /** A replica that has not applied the revision yet defers to the leader. */
     private static void whatWasWrittenIsSeenByWhomeverItIsReadFrom(QuorateClient client) {
         for (int i = 0; i < ROUNDS; i++) {
             String value = "value " + i;

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** The active of three controllers is killed under load, then a worker, which comes back at the end. */
+/** Kills the active controller under load, then a worker, which rejoins at the end. */
 class RereplicationIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

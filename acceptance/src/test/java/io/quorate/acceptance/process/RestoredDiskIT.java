@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Workers are started on snapshots of their data folders, which were taken while they ran. */
+/** Restarts workers from snapshots of their data directories, taken while they were running. */
 class RestoredDiskIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -51,7 +51,7 @@ class RestoredDiskIT {
         cluster.start(restored);
         cluster.start(behind);
 
-        await("the copy is held")
+        await("the stale disk is detected")
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(partition().path("detail").asString())
                         .contains(restored + " with its original disk (it runs on an old copy)"));

@@ -7,7 +7,7 @@ import io.quorate.test.TestCluster;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The ways out of losses that do not heal. */
+/** Recovery from failures that the cluster cannot repair automatically. */
 class SalvageIT {
     @Test
     void a_cluster_goes_on_without_most_controllers_and_then_without_most_replicas() throws IOException {
@@ -42,7 +42,7 @@ class SalvageIT {
         }
     }
 
-    /** The survivor has missed a drain, so it takes the wrong workers for the members. */
+    /** The surviving controller has missed a drain, so its list of workers is stale. */
     private static void loseControllers(Machines machines, NewKeys load) throws IOException {
         String folder = machines.folder("c1").toString();
         machines.kill("c1");

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Ten times of what a worker has memory for goes through it in large values, and then many small ones. */
+/** Writes ten times a worker's memory in large values, and then many small ones. */
 class SmallHeapIT {
-    /** A heap of which some 15 MiB are for recent keys. */
+    /** Leaves about 15 MiB for recently written keys. */
     private static final String HEAP = "96m";
 
     private static final int LARGE_VALUES = 160;
@@ -40,9 +40,9 @@ class SmallHeapIT {
         }
     }
 
-    /** A worker that is short of memory says so, and takes it a moment later. */
+    /** A worker that is short of memory applies backpressure, so the batch is retried. */
     private static void written(ClusterUnderTest cluster, String items) {
-        await("a batch is taken")
+        await("a batch is accepted")
                 .pollDelay(Duration.ZERO)
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> !cluster.post("w1", "/batch", "{\"items\":[" + items + "]}")

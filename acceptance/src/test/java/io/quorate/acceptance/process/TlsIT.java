@@ -31,7 +31,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** TLS of clients and between processes, with certificates as {@code quorate cert} makes them. */
+/** Client TLS and mTLS between nodes, with certificates from {@code quorate cert}. */
 class TlsIT {
     private static final Duration LIFE = Duration.ofDays(60);
     private static final Path FOLDER = Quorate.freshFolder("tls-files");
@@ -111,7 +111,7 @@ class TlsIT {
         }
     }
 
-    /** What a controller answers to a heartbeat of worker w2. */
+    /** Returns a controller's response to a heartbeat that claims to be from w2. */
     private static String heartbeatOfW2(String controller, SSLContext by) throws Exception {
         String heartbeat = """
                 {"version":1,"worker":"w2","cluster":"00000000-0000-4000-8000-000000000001",
@@ -129,7 +129,7 @@ class TlsIT {
         }
     }
 
-    /** TLS with the certificate in a folder. */
+    /** Creates a TLS context from the certificates in a directory. */
     private static SSLContext context(Path folder) throws Exception {
         char[] password = {};
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** Watches while clients write and leaders are killed: each change is shown once, and those of a key in order. */
+/** Watches while clients write and leaders are killed: each change is delivered once, in order per key. */
 class WatchIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int FAIL_OVERS = 2;
@@ -46,10 +46,10 @@ class WatchIT {
             }
             load.end();
             for (Watching watching : List.of(patient, restless)) {
-                await("all is shown").atMost(PATIENCE).until(() -> missing(load, watching) == 0);
+                await("every change is delivered").atMost(PATIENCE).until(() -> missing(load, watching) == 0);
                 eachOnceAndInOrder(load, watching);
             }
-            reporter.publishEntry("%d writes applied; %d and %d changes shown, at %d and %d workers one after another"
+            reporter.publishEntry("%d writes applied; %d and %d changes delivered over %d and %d connections"
                     .formatted(
                             load.count(),
                             patient.shown().size(),

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Clients that write and delete a few keys, and what they were told of it. */
+/** Clients that write and delete a few keys and record the outcomes. */
 final class WatchedLoad {
     private static final int CLIENTS = 8;
     private static final int KEYS = 24;
@@ -20,7 +20,7 @@ final class WatchedLoad {
 
     private final QuorateClient client;
     private final List<Thread> threads = new ArrayList<>();
-    /** What was made of a key, by the key and the revision. */
+    /** The written value, by key and revision. */
     private final Map<String, String> applied = new ConcurrentHashMap<>();
 
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
@@ -62,7 +62,6 @@ final class WatchedLoad {
         }
     }
 
-    /** By key and revision what was made of it. */
     Map<String, String> applied() {
         return Map.copyOf(applied);
     }
@@ -71,7 +70,7 @@ final class WatchedLoad {
         return applied.size();
     }
 
-    /** Whether that was asked for, and nobody was told what became of it. */
+    /** Whether this write was sent and has an unknown outcome. */
     boolean mayBe(String key, String made) {
         return unknown.contains(key + " " + made);
     }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client that watches, and goes on with its position at another worker whenever its connection ends. */
+/** A watch client that resumes from its position on another worker whenever its connection closes. */
 final class Watching implements AutoCloseable {
-    /** A change that it was shown; {@code made} is the value, or what else became of the key. */
+    /** A received change. {@code made} is the new value or a deletion marker. */
     record Shown(String key, String revision, String made) {}
 
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -35,7 +35,7 @@ final class Watching implements AutoCloseable {
     private volatile String position = "";
     private volatile boolean ended;
 
-    /** @param leaves whether it leaves its worker of its own accord after so many changes */
+    /** @param leaves whether to switch workers after this number of changes */
     Watching(ClusterUnderTest cluster, String prefix, Predicate<Integer> leaves) {
         this.cluster = cluster;
         this.workers = cluster.workers();
@@ -112,12 +112,12 @@ final class Watching implements AutoCloseable {
         return List.copyOf(shown);
     }
 
-    /** What should not have been answered. */
+    /** Returns the unexpected responses. */
     List<String> complaints() {
         return List.copyOf(complaints);
     }
 
-    /** At how many workers it was, one after another. */
+    /** Returns the number of connections made. */
     int stays() {
         return stays.get();
     }

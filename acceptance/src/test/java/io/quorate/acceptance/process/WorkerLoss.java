@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.TestReporter;
 
-/** What has to hold when a process is killed under write load. */
+/** The assertions for killing a node under write load. */
 final class WorkerLoss {
     static final int PARTITIONS = 64;
     private static final String BEFORE = "before";
@@ -43,7 +43,7 @@ final class WorkerLoss {
         return cluster.partitions().path("partitions").path(0).path("leader").asString("");
     }
 
-    /** Kills a process under load. Every key must be writable again in time, and no answer may be wrong. */
+    /** Kills a node under load. Every key must become writable again in time, and every response must be correct. */
     void killUnderLoad(String id) {
         List<String> keys = keys();
         writeAll(BEFORE, other(id));
@@ -65,7 +65,7 @@ final class WorkerLoss {
         }
     }
 
-    /** Every partition has three live replicas in time, without that worker. */
+    /** Waits until every partition has three live replicas, none of them on this worker. */
     void awaitReplaced(String worker) {
         long begunNanos = System.nanoTime();
         await("replaced")
@@ -78,7 +78,9 @@ final class WorkerLoss {
                 Duration.ofNanos(System.nanoTime() - begunNanos).toMillis() + " ms");
     }
 
-    /** Writes this value to every key; the balancer may move a leader meanwhile, which leaves a write undecided. */
+    /**
+     * Writes the value to every key, with retries because a concurrent leader transfer can leave an outcome unknown.
+     */
     void writeAll(String value, String worker) {
         InParallel.map(keys(), key -> {
             await(key)
@@ -105,7 +107,7 @@ final class WorkerLoss {
         });
     }
 
-    /** That worker has the value or does not answer from a replica of its own. */
+    /** Asserts that the worker returns the value or declines to serve a local read. */
     void assertNothingStale(String worker, String value) {
         InParallel.map(keys(), key -> {
             Answer local = cluster.readLocal(worker, key);

@@ -21,10 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Clients that write numbered values to keys, and what became of each write.
+ * Clients that write numbered values and record the outcome of each write.
  *
- * <p>Each key has one client at a time, which writes its next value when the last one has been answered. A client that
- * gets no answer goes on with the next worker.
+ * <p>Each key has one client with one write in flight. Successive writes go to the workers round-robin.
  */
 final class WriteLoad implements AutoCloseable {
     private static final long PAUSE_MILLIS = 50;
@@ -42,7 +41,7 @@ final class WriteLoad implements AutoCloseable {
         this.clients = Executors.newScheduledThreadPool(clients);
     }
 
-    /** Starts one client for the keys of each partition, which hold the value {@code before}; "" is none. */
+    /** Starts one client per partition. The keys initially hold {@code before}; "" means absent. */
     static WriteLoad on(ClusterUnderTest cluster, List<String> keys, int partitions, String before) {
         Map<Integer, List<String>> byPartition = new TreeMap<>();
         for (String key : keys) {
@@ -75,7 +74,7 @@ final class WriteLoad implements AutoCloseable {
         } catch (ConnectException neverSent) {
             history.refused(number);
         } catch (IOException unanswered) {
-            // It stays among those whose fate is not known.
+            // The outcome remains unknown.
         }
     }
 
@@ -87,9 +86,9 @@ final class WriteLoad implements AutoCloseable {
         return history;
     }
 
-    /** Waits until so many writes have been acknowledged since it began. */
+    /** Waits until this many writes have been acknowledged in total. */
     void awaitAcknowledged(int writes) {
-        await("writes under way")
+        await("acknowledged writes")
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> histories.values().stream()
                                 .mapToInt(History::acknowledgedWrites)
@@ -97,7 +96,7 @@ final class WriteLoad implements AutoCloseable {
                         >= writes);
     }
 
-    /** How long after that moment the last partition acknowledged a write that was begun after it. */
+    /** Returns the time until every partition had acknowledged a write that started after {@code sinceNanos}. */
     Duration returned(long sinceNanos, int partitions, Duration patience) {
         await("a write to each partition after the fault")
                 .atMost(patience)
@@ -117,7 +116,7 @@ final class WriteLoad implements AutoCloseable {
         return first;
     }
 
-    /** Ends the clients after their current writes; no answer was other than 2xx, 503 or 504. */
+    /** Stops the clients after their current writes, and asserts that every status was 2xx, 503 or 504. */
     void stop() {
         running.forEach(client -> client.cancel(false));
         clients.shutdown();
@@ -130,11 +129,11 @@ final class WriteLoad implements AutoCloseable {
             throw new IllegalStateException(e);
         }
         histories.forEach((key, history) -> assertThat(history.unexpectedStatuses())
-                .as("other answers for %s", key)
+                .as("unexpected statuses for %s", key)
                 .isEmpty());
     }
 
-    /** What each key may hold: its last acknowledged value, or one whose fate was not told; "" is no value. */
+    /** Asserts that the value is the key's last acknowledged one, or one with an unknown outcome; "" means absent. */
     void assertAllowed(String key, String value) {
         Set<String> allowed = history(key).allowed();
         assertThat(allowed)
@@ -142,7 +141,7 @@ final class WriteLoad implements AutoCloseable {
                 .contains(value);
     }
 
-    /** The number of acknowledged, refused and undecided writes. */
+    /** Returns the counts of acknowledged, rejected and unknown writes. */
     String summary() {
         return histories.values().stream().mapToInt(History::acknowledgedWrites).sum() + " acknowledged, "
                 + histories.values().stream().mapToInt(History::refusedWrites).sum() + " refused, "
@@ -154,7 +153,7 @@ final class WriteLoad implements AutoCloseable {
         clients.shutdownNow();
     }
 
-    /** What became of the writes to one key. */
+    /** The outcomes of the writes to one key. */
     private static final class History {
         private final Set<Integer> unknown = new HashSet<>();
         private final List<long[]> successes = new ArrayList<>();
@@ -207,7 +206,7 @@ final class WriteLoad implements AutoCloseable {
             return first.isPresent() ? java.util.Optional.of(first.getAsLong()) : java.util.Optional.empty();
         }
 
-        /** An undecided write may take effect after a later one, if it was still on its way. */
+        /** A write with an unknown outcome may still have been in flight, so it may take effect after a later one. */
         synchronized Set<String> allowed() {
             Set<String> allowed = new HashSet<>();
             allowed.add(lastAcknowledged == 0 ? before : Integer.toString(lastAcknowledged));

@@ -1,4 +1,4 @@
-/** Tests of whole clusters whose parts are processes, started from the distribution as a person would. */
+/** Tests of multi-process clusters, started from the distribution as an operator would. */
 @NullMarked
 package io.quorate.acceptance.process;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What the command line says of a recorded history. */
+/** Tests {@code torture --check}. */
 class HistoryCheckTest {
     @TempDir
     private Path folder = Path.of("");

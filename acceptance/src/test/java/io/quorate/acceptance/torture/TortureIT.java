@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import picocli.CommandLine;
 
-/** A short storm over a cluster of real processes; what this machine does not allow is left out, and said. */
+/** A short torture run. Faults that this machine does not support are skipped and reported. */
 class TortureIT {
     private static final String SEED = "20";
     private static final String FAULTS = "kill,kill-controller,pause,pause-controller,lose-disk,cut,fill-disk";

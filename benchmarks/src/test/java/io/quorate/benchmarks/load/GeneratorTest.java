@@ -87,7 +87,7 @@ class GeneratorTest {
             generator.fill();
             Findings findings = generator.readBack();
             assertThat(findings.lost()).isOne();
-            assertThat(findings.text()).startsWith("LOST").contains("key 42").contains("nothing is there");
+            assertThat(findings.text()).startsWith("LOST").contains("key 42").contains("found nothing");
         }
     }
 
@@ -105,7 +105,7 @@ class GeneratorTest {
         gone.close();
         assertThatThrownBy(() -> generator(gone.address()).fill())
                 .isInstanceOf(LostServerException.class)
-                .hasMessageContaining("Nobody takes connections at");
+                .hasMessageContaining("Cannot connect to");
     }
 
     private static Generator generator(InetSocketAddress address) {

@@ -23,7 +23,7 @@ class EtcdWireTest {
                 .contains("/etcdserverpb.KV/Range", "application/grpc", "te", "trailers", "key-000000000007");
         ByteBuffer second = ByteBuffer.allocate(1_000);
         wire.get(second, 7);
-        // A frame of 6 bytes of headers on stream 3: method, scheme, and places 65, 64, 63 and 62 of the table.
+        // A 6-byte HEADERS frame on stream 3: method, scheme, and table indexes 65, 64, 63 and 62.
         assertThat(HexFormat.of().formatHex(PiecedAnswers.written(second)))
                 .startsWith("000006" + "01" + "04" + "00000003" + "8386c1c0bfbe" + "000017" + "00" + "01" + "00000003");
     }
@@ -48,7 +48,7 @@ class EtcdWireTest {
             EtcdWire fresh = new EtcdWire(new Content(16), 4);
             askOn(fresh, 3);
             PiecedAnswers.read(fresh, sent, pieceBytes, heard);
-            assertThat(heard.answers).containsExactly("2 missing", "1 has 255", "0 refused: etcd refused the request");
+            assertThat(heard.answers).containsExactly("2 missing", "1 has 255", "0 refused: etcd rejected the request");
         }
     }
 

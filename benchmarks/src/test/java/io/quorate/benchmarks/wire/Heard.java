@@ -3,7 +3,7 @@ package io.quorate.benchmarks.wire;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the answers that a wire tells. */
+/** Records the responses that a codec reports. */
 final class Heard implements AnswerListener {
     final List<String> answers = new ArrayList<>();
 

@@ -3,13 +3,13 @@ package io.quorate.benchmarks.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Gives a wire what a server sends, a few bytes at a time, as a network may. */
+/** Feeds server output to a codec a few bytes at a time, as a network may. */
 final class PiecedAnswers {
     private static final int CAPACITY = 64 << 10;
 
     private PiecedAnswers() {}
 
-    /** Everything that the wire itself had to say meanwhile. */
+    /** Returns the control frames that the codec wrote in response. */
     static byte[] read(Wire wire, byte[] sent, int pieceBytes, AnswerListener answers) {
         ByteBuffer in = ByteBuffer.allocate(CAPACITY);
         ByteBuffer out = ByteBuffer.allocate(CAPACITY);

@@ -46,7 +46,7 @@ class RedisWireTest {
     @Test
     void aRefusedWriteThatWaitsEndsTheRun() {
         assertThatThrownBy(() -> read(new RedisWire(CONTENT, Wait.REPLICA), "-MISCONF disk\r\n", 99))
-                .hasMessage("Redis refused: -MISCONF disk");
+                .hasMessage("Redis returned an error: -MISCONF disk");
     }
 
     private void read(Wire wire, String sent, int pieceBytes) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client may believe of each answer. */
+/** The outcome that a client may infer from each response. */
 class KvClientTest {
     private static final Call PUT = new Call.Put("v1");
     private static final Call READ = new Call.Read();

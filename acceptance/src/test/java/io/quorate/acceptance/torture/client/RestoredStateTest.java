@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which states a history allows at a mark that began at 50 and ended at 60. */
+/** The states that a history allows for a restore point taken between times 50 and 60. */
 class RestoredStateTest {
     private static final List<Operation> HISTORY = List.of(
             call("key", new Call.Put("superseded"), 10, 15, applied(1)),

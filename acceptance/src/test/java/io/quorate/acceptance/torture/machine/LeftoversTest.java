@@ -38,6 +38,6 @@ class LeftoversTest {
     void theFolderOfARunThatGoesOnIsLeftAlone() {
         Leftovers.remove(folder);
 
-        assertThatThrownBy(() -> Leftovers.remove(folder)).hasMessageContaining("runs in");
+        assertThatThrownBy(() -> Leftovers.remove(folder)).hasMessageContaining("is using");
     }
 }
