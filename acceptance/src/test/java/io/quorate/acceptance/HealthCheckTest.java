@@ -39,7 +39,7 @@ class HealthCheckTest {
                 "ID=c2 CONTROLLERS=c1@one:8000:9000,c2@two:8100:9100,c3@three:8200:9200 | 8100",
                 "CONTROLLERS=c1@one:8300:9000,c2@two:8100:9100 | 8300",
             })
-    void itAsksThePortThatIsTaken(String settings, String port) throws IOException, InterruptedException {
+    void probesTheConfiguredPort(String settings, String port) throws IOException, InterruptedException {
         assertThat(check(settings, "200 OK").printed()).contains("http://127.0.0.1:" + port + "/livez");
     }
 
@@ -51,7 +51,7 @@ class HealthCheckTest {
         "true, 500 Internal Server Error, 1",
         "true, '', 1"
     })
-    void aNodeIsHealthyIfItAnswersOrAsksForTls(String settings, String status, int exitCode)
+    void aNodeIsHealthyIfItRespondsOrRequiresTls(String settings, String status, int exitCode)
             throws IOException, InterruptedException {
         assertThat(check(settings, status).exitCode()).isEqualTo(exitCode);
     }

@@ -38,7 +38,7 @@ class BenchMainTest {
     }
 
     @Test
-    void aWrongRequestIsExitCode2() throws IOException {
+    void aUsageErrorIsExitCode2() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             assertThat(load(store, "hop:2")).isEqualTo(2);
             assertThat(load(store, "ycsb-e:2")).isEqualTo(2);

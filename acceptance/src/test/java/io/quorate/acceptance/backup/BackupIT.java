@@ -71,7 +71,7 @@ class BackupIT {
 
     @Test
     @Order(1)
-    void it_starts_once_the_credentials_are_right_and_opens_only_with_its_key() throws IOException {
+    void a_backup_requires_valid_credentials_and_its_encryption_key() throws IOException {
         put(old, "doc/a", "first");
         assertThat(refused("backup", "start", TARGET, at(old)))
                 .contains("refuses the credentials", "SignatureDoesNotMatch")
@@ -94,7 +94,7 @@ class BackupIT {
 
     @Test
     @Order(2)
-    void a_target_that_was_away_has_no_gap_and_a_prefix_comes_back_as_it_was_meanwhile() throws Exception {
+    void a_short_target_outage_leaves_no_gap_and_a_prefix_is_restored_to_a_time_within_it() throws Exception {
         bucket.server.stop();
         put(old, "doc/a", "second");
         put(old, "doc/b", "deleted by mistake");
@@ -120,7 +120,7 @@ class BackupIT {
 
     @Test
     @Order(3)
-    void beyond_the_spool_there_is_a_gap_and_a_full_copy_ends_it() throws Exception {
+    void a_spool_overflow_leaves_a_gap_that_a_full_backup_ends() throws Exception {
         bucket.server.stop();
         for (int i = 0; i < 8; i++) {
             byte[] noise = new byte[300_000];
@@ -140,7 +140,7 @@ class BackupIT {
 
     @Test
     @Order(4)
-    void another_worker_makes_the_copy_when_the_copying_one_is_killed() {
+    void another_worker_finishes_the_full_backup_when_the_leader_is_killed() {
         String primary = old.get("c1", "/map?key=%7Bbig%7D").text("primary");
         String copier = old.workers().stream()
                 .filter(id -> old.address(id).equals(primary))
@@ -163,7 +163,7 @@ class BackupIT {
 
     @Test
     @Order(5)
-    void a_cluster_with_keys_refuses_a_restore_and_keeps_them() throws IOException {
+    void a_non_empty_cluster_rejects_a_restore_and_keeps_its_keys() throws IOException {
         String earlier = "--at=" + standing().at("/backup/newest").asString();
         put(old, "doc/c", "newer than that moment");
         List<ListedKey> before = keys(old);
@@ -175,7 +175,7 @@ class BackupIT {
 
     @Test
     @Order(6)
-    void a_new_cluster_gets_keys_revisions_expiries_and_users_and_nothing_else() throws IOException {
+    void a_restore_into_a_new_cluster_includes_only_keys_revisions_ttls_and_users() throws IOException {
         try (ClusterUnderTest fresh = ClusterUnderTest.inOneProcess(
                 "restored", "--workers=3", "--partitions=4", "--request-timeout=9", keyFlag, s3Flag)) {
             assertThat(refused("backup", "start", TARGET, at(fresh))).contains("the backup of another cluster");
@@ -212,7 +212,7 @@ class BackupIT {
     /** The target path goes through the working directory, which is different for one worker. */
     @Test
     @Order(7)
-    void a_worker_that_sees_another_folder_is_named_and_writes_nothing_there() throws IOException {
+    void a_worker_that_sees_a_different_target_directory_is_reported_and_writes_nothing() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(folder.resolve("mounted"));
         Path unmounted = Files.createDirectories(folder.resolve(relative));
         startWithoutWaiting("/proc/self/cwd/" + relative);

@@ -14,13 +14,13 @@ class AnswerRulesTest {
             + "\"status\":400,\"detail\":\"No.\",\"outcome\":\"not_applied\",\"retryable\":false}";
 
     @Test
-    void answersThatAreAsTheyHaveToBeAreNoComplaint() {
+    void validResponsesPass() {
         assertThat(complaints(2, OK + problem("400 Bad Request", PROBLEM) + OK)).isEmpty();
         assertThat(complaints(1, "HTTP/1.1 100 Continue\r\n\r\n" + OK + OK)).isEmpty();
     }
 
     @Test
-    void aWatchEndsWithItsLastChunkOrGoesOn() {
+    void aWatchEndsWithItsLastChunkOrStaysOpen() {
         String head = "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\nContent-Type: text/event-stream\r\n\r\n";
         String whole = head + "5\r\nid: 1\r\n2\r\n\n\n\r\n0\r\n\r\n";
         assertThat(complaints(2, OK + whole + OK)).isEmpty();
@@ -31,7 +31,7 @@ class AnswerRulesTest {
     }
 
     @Test
-    void theAnswerToHeadHasALengthAndNoBody() {
+    void aHeadResponseHasALengthAndNoBody() {
         String head = problem("400 Bad Request", PROBLEM).replace(PROBLEM, "");
         assertThat(complaints(2, head + OK + OK)).isEmpty();
         assertThat(complaints(1, OK + head)).isEmpty();
@@ -39,7 +39,7 @@ class AnswerRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"500 Internal Server Error", "501 Not Implemented", "502 Bad Gateway", "505 X"})
-    void aFailureThatIsNotOfTheTableIsAComplaint(String status) {
+    void anUndocumentedServerErrorIsAViolation(String status) {
         String body = PROBLEM.replace("400", status.substring(0, 3));
         assertThat(complaints(0, problem(status, body)))
                 .hasSize(1)
@@ -50,7 +50,7 @@ class AnswerRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {503, 504, 507})
-    void aFailureOfTheTableIsNone(int status) {
+    void aDocumentedServerErrorPasses(int status) {
         assertThat(complaints(0, problem(status + " X", PROBLEM.replace("400", Integer.toString(status)))))
                 .isEmpty();
     }
@@ -64,36 +64,36 @@ class AnswerRulesTest {
                 "at io.quorate.server.http.exchange.Exchange.fail(Exchange.java:12)",
                 "io.netty.channel.Channel",
             })
-    void whatTellsOfTheInsideIsAComplaint(String text) {
+    void leakingInternalsIsAViolation(String text) {
         assertThat(complaints(0, problem("400 Bad Request", PROBLEM.replace("No.", text))))
                 .anyMatch(complaint -> complaint.startsWith("the response leaks internals"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "no JSON", "{}", "{\"type\":\"urn:quorate:problem:bad-request\",\"status\":400}"})
-    void anErrorWithoutAWholeProblemIsAComplaint(String body) {
+    void anIncompleteProblemDocumentIsAViolation(String body) {
         assertThat(complaints(0, problem("400 Bad Request", body))).hasSize(1);
     }
 
     @Test
-    void anErrorOfAnotherTypeIsAComplaint() {
+    void anErrorWithAnotherContentTypeIsAViolation() {
         String plain = problem("400 Bad Request", PROBLEM).replace("application/problem+json", "text/plain");
         assertThat(complaints(0, plain)).hasSize(1);
     }
 
     @Test
-    void aProblemOfAnotherStatusIsAComplaint() {
+    void aProblemDocumentWithAnotherStatusIsAViolation() {
         assertThat(complaints(0, problem("404 Not Found", PROBLEM))).hasSize(1);
     }
 
     @Test
-    void whatIsNoAnswerIsAComplaint() {
+    void garbageIsAViolation() {
         assertThat(complaints(0, OK + "nonsense\r\n\r\n")).hasSize(1);
         assertThat(complaints(0, "x" + OK)).isNotEmpty();
     }
 
     @Test
-    void aRequestWithoutAnAnswerIsAComplaintUnlessTheServerSaidThatItCloses() {
+    void aMissingResponseIsAViolationUnlessTheServerSentConnectionClose() {
         assertThat(complaints(2, OK + OK)).hasSize(1).first().asString().contains("3 requests received 2 responses");
         String closing = OK.replace("Content-Length", "Connection: close\r\nContent-Length");
         assertThat(complaints(2, OK + closing)).isEmpty();

@@ -26,7 +26,7 @@ class BurstGeneratorTest {
     private final BurstGenerator generator = new BurstGenerator(5, vocabulary, 3);
 
     @Test
-    void theSameSeedAndNumberMakeTheSameRequestsAndOthersMakeOthers() {
+    void burstsAreDeterminedBySeedAndNumber() {
         BurstGenerator again = new BurstGenerator(5, vocabulary, 3);
         for (long number = 0; number < 100; number++) {
             assertThat(text(again.burst(number))).isEqualTo(text(generator.burst(number)));
@@ -37,21 +37,21 @@ class BurstGeneratorTest {
     }
 
     @Test
-    void everyKindIsSentToEveryProcess() {
+    void everyKindIsSentToEveryNode() {
         Set<RequestKind> kinds = bursts().map(Burst::kind).collect(Collectors.toSet());
         assertThat(kinds).isEqualTo(EnumSet.allOf(RequestKind.class));
         assertThat(bursts().map(Burst::target).collect(Collectors.toSet())).containsExactlyInAnyOrder(0, 1, 2);
     }
 
     @Test
-    void nothingThatIsKeptIsDeletedAsOneOfMany() {
+    void rangeDeletesAreNeverConfirmed() {
         assertThat(bursts().filter(burst -> burst.kind() == RequestKind.MIXED).map(BurstGeneratorTest::text))
                 .noneMatch(text -> text.contains("DELETE /keys?confirm="))
                 .anyMatch(text -> text.contains("GET /keys?confirm="));
     }
 
     @Test
-    void noWorkerOfThisClusterIsMadeUp() {
+    void heartbeatsNeverRegisterAPhantomWorker() {
         assertThat(bursts().filter(burst -> burst.kind() == RequestKind.JSON).map(BurstGeneratorTest::text))
                 .noneMatch(text -> text.contains("\"cluster\":null"))
                 .anyMatch(text -> text.contains("\"cluster\":\"11111111-"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestReporter;
 /** Runs the fuzzer against an in-process cluster. */
 class FuzzIT {
     @Test
-    void ten_thousand_requests_are_answered_as_they_have_to_be_and_the_cluster_goes_on(TestReporter reporter)
+    void ten_thousand_random_requests_get_valid_responses_and_the_cluster_survives(TestReporter reporter)
             throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
                 .resolve("fuzz");

@@ -24,7 +24,7 @@ class ExtensionIT {
     private static final Bytes KEY = Bytes.utf8("k");
 
     @RepeatedTest(2)
-    void eachTestHasAnEmptyClusterWhoseClockCanBeTurned(TestCluster cluster, QuorateClient client) {
+    void eachTestHasAnEmptyClusterWhoseClockCanBeAdvanced(TestCluster cluster, QuorateClient client) {
         assertThat(client.write(new Command.Put(
                         Bytes.utf8("left"), Value.json("over"), new Condition.Absent(), Lifetime.FOREVER)))
                 .isInstanceOf(WriteResult.Applied.class);
@@ -37,7 +37,7 @@ class ExtensionIT {
     }
 
     @Test
-    void aLeaderThatIsKilledCutOrPausedIsReplaced(TestCluster cluster) {
+    void aKilledIsolatedOrPausedLeaderFailsOver(TestCluster cluster) {
         cluster.client().put(KEY, Value.json("v"));
         cluster.start(replaced(cluster, cluster::kill));
         String alone = replaced(cluster, cluster::cut);
@@ -58,7 +58,7 @@ class ExtensionIT {
     }
 
     @Test
-    void aWrongSettingIsNamed() {
+    void anInvalidSettingIsReported() {
         assertThatThrownBy(() -> TestCluster.launch(1, "REPLICAS=99")).hasMessageContaining("REPLICAS");
     }
 }

@@ -67,7 +67,7 @@ class KubernetesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
-    void everyFieldIsOneThatKubernetesKnows(String folder) throws IOException {
+    void theManifestsHaveNoUnknownFields(String folder) throws IOException {
         assertThat(manifests(folder))
                 .hasSize(7)
                 .allSatisfy(each -> assertThat(each.toString())
@@ -77,7 +77,7 @@ class KubernetesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
-    void theReadinessProbeAlonePacesAnUpdate(String folder) throws IOException {
+    void theReadinessProbePacesARollingUpdate(String folder) throws IOException {
         assertThat(manifests(folder).stream()
                         .filter(StatefulSet.class::isInstance)
                         .map(each -> readiness((StatefulSet) each)))
@@ -92,7 +92,7 @@ class KubernetesIT {
 
     @Test
     @Tag("long")
-    void everyPodComesBackUnderANewAddressAndNoRequestFails() throws IOException {
+    void noRequestFailsWhileEveryPodRestartsWithANewAddress() throws IOException {
         manifests("kubernetes").stream()
                 .filter(StatefulSet.class::isInstance)
                 .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));

@@ -31,7 +31,7 @@ class PrometheusIT {
     private final String at = "127.0.0.1:" + PortBlock.free();
 
     @Test
-    void everyPanelHasDataAndAKilledWorkerShows(TestCluster cluster) throws IOException {
+    void everyPanelHasDataAndAKilledWorkerIsReported(TestCluster cluster) throws IOException {
         try (Programs programs = new Programs();
                 Jedis redis = new Jedis(URI.create(cluster.redisAddress("w1")))) {
             programs.run(List.of("promtool", "test", "rules", DEPLOY + "/prometheus/alerts-test.yml"));

@@ -38,7 +38,7 @@ class TwoRegionsIT {
             IntStream.range(0, 60).mapToObj(i -> Bytes.utf8("k" + i)).toList();
 
     @Test
-    void oneClusterLeadsAtHomeReadsNearbyAndLosesWhatStatusSaid() throws IOException {
+    void aStretchedClusterLeadsInItsLeaderRegionReadsLocallyAndFailsAsStatusPredicts() throws IOException {
         try (Ocean ocean = new Ocean();
                 QuorateClient eu = at(ocean.address("eu", 8001));
                 QuorateClient us = at(ocean.address("us", 8001))) {
@@ -139,7 +139,7 @@ class TwoRegionsIT {
     }
 
     @Test
-    void twoMirroredClustersAreEqualAfterACut() throws IOException {
+    void twoMirroredClustersConvergeAfterANetworkPartition() throws IOException {
         try (Ocean ocean = new Ocean();
                 QuorateClient eu = cluster(ocean, "eu");
                 QuorateClient us = cluster(ocean, "us")) {

@@ -130,7 +130,7 @@ class AccessIT {
     }
 
     @Test
-    void every_redis_command_is_answered_to_those_who_may_use_it() {
+    void every_redis_command_is_authorized_by_role() {
         try (Jedis nobody = redis("")) {
             commands()
                     .forEach(command -> assertThat(answer(nobody, command, "app/x"))
@@ -213,7 +213,7 @@ class AccessIT {
     }
 
     @Test
-    void keys_are_for_those_whose_roles_name_them_through_every_worker() {
+    void every_worker_enforces_key_prefix_grants() {
         for (String worker : List.of("w1", "w2", "w3", "w4")) {
             String at = address(worker);
             assertThat(status("writer", "PUT", at + "/kv/app/1")).isBetween(200, 201);
@@ -243,7 +243,7 @@ class AccessIT {
     }
 
     @Test
-    void a_user_who_is_removed_is_out_within_a_second_on_open_connections_too() {
+    void a_deleted_user_loses_access_promptly_even_on_open_connections() {
         ask("PUT", "/admin/users/leaver", "{\"roles\":[\"writer\"]}", "");
         String admin = TOKENS.getOrDefault("runner", "");
         ask("PUT", "/admin/users/leaver", "{\"roles\":[\"writer\"]}", admin);
@@ -282,7 +282,7 @@ class AccessIT {
     }
 
     @Test
-    void a_session_takes_only_its_owners_writes_through_every_worker() throws Exception {
+    void every_worker_restricts_a_session_to_its_owner() throws Exception {
         for (String worker : List.of("w1", "w2", "w3", "w4")) {
             String session = post("writer", address(worker) + "/sessions?key=app/n", "", "X-Unnamed", "yes")
                     .body()

@@ -37,7 +37,7 @@ class ContractIT {
     private static final String[] FLAGS = {"--partitions", "8", "--heartbeat-timeout", "60"};
 
     @Test
-    void a_cluster_answers_as_documented() {
+    void a_cluster_responds_as_documented() {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("contract", FLAGS);
                 ContractClient client = new ContractClient(cluster)) {
             answersEverything(client);
@@ -57,7 +57,7 @@ class ContractIT {
     }
 
     @Test
-    void a_worker_whose_disk_is_nearly_full_refuses_values_as_documented_and_takes_deletes() {
+    void a_worker_with_a_nearly_full_disk_rejects_values_as_documented_and_accepts_deletes() {
         try (ClusterUnderTest cluster = ClusterUnderTest.inOneProcess(
                         "contract-disk",
                         "--workers=1",

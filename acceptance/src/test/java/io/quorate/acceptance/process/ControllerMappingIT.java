@@ -32,7 +32,7 @@ class ControllerMappingIT {
     }
 
     @Test
-    void the_mapping_of_a_key_names_its_primary_and_two_other_workers() {
+    void the_mapping_of_a_key_lists_its_leader_and_two_other_workers() {
         Answer map = cluster.get("c1", "/map?key=demo-key");
 
         assertThat(map.status()).isEqualTo(200);
@@ -72,7 +72,7 @@ class ControllerMappingIT {
     }
 
     @Test
-    void a_worker_tells_its_health_and_who_it_is() {
+    void a_worker_reports_its_health_and_id() {
         for (String worker : WORKERS) {
             Answer health = cluster.get(worker, "/health");
 
@@ -152,7 +152,7 @@ class ControllerMappingIT {
     }
 
     @Test
-    void a_pull_with_nothing_to_repair_says_so() throws IOException {
+    void a_pull_with_nothing_to_repair_reports_no_repairs() throws IOException {
         cluster.put("w1", "pulled", "whole");
 
         Answer pull = cluster.post("w2", "/pull", "");

@@ -24,7 +24,8 @@ class CountersIT {
             Map.of(Way.ADD, 1_000, Way.ADD_ONCE, 1_000, Way.COMPARE_AND_SET, 60, Way.COMPARE_AND_SET_ONCE, 60);
 
     @Test
-    void every_addition_counts_once_although_the_leader_is_killed(TestReporter reporter) throws InterruptedException {
+    void every_increment_is_applied_once_although_the_leader_is_killed(TestReporter reporter)
+            throws InterruptedException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("counters")) {
             long endNanos = System.nanoTime() + PATIENCE.toNanos();
             List<CountingLoad> loads = Stream.of(Way.values())

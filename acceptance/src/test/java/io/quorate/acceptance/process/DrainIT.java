@@ -17,7 +17,7 @@ class DrainIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Test
-    void no_write_fails_while_a_worker_is_drained_and_nothing_is_missed_when_it_has_gone() {
+    void no_write_fails_or_is_lost_while_a_worker_is_drained() {
         List<String> keys =
                 IntStream.range(0, 40).mapToObj(number -> "key" + number).toList();
         try (ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("drain", "--partitions=" + PARTITIONS);

@@ -47,7 +47,7 @@ class ListingsAndBatchesIT {
     private static final int PAGE_SIZE = 100;
 
     @Test
-    void every_batch_counts_once_and_every_key_is_listed_once_although_leaders_are_killed(TestReporter reporter)
+    void every_batch_is_applied_once_and_every_key_is_listed_once_although_leaders_are_killed(TestReporter reporter)
             throws InterruptedException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("lists", "--partitions", "8");
                 QuorateClient client = QuorateClient.builder()

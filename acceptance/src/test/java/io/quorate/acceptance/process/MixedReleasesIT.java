@@ -56,7 +56,7 @@ class MixedReleasesIT {
 
     @ParameterizedTest
     @CsvSource({"0.1.0, 59aea36, 0", "0.2.0, 767935b0, 3"})
-    void processes_of_both_releases_form_a_cluster_until_the_last_one_is_replaced(
+    void nodes_of_both_releases_form_a_cluster_until_the_last_one_is_upgraded(
             String version, String commit, int level, TestReporter reporter) throws Exception {
         Path earlier = released(commit);
         Path present = Path.of(System.getProperty("quorate.dist"));

@@ -15,7 +15,7 @@ class PausedControllerIT {
     private static final Duration BALANCED = Duration.ofSeconds(60);
 
     @Test
-    void an_only_controller_that_was_suspended_goes_on_without_a_change_of_terms() {
+    void a_single_controller_resumes_after_a_pause_without_changing_terms() {
         try (ClusterUnderTest cluster =
                 ClusterUnderTest.up("paused", "--heartbeat-timeout", HEARTBEAT_TIMEOUT_SECONDS)) {
             awaitPreferredLeaders(cluster);

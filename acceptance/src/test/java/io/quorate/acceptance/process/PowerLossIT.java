@@ -14,7 +14,7 @@ class PowerLossIT {
     private static final int ACKNOWLEDGED = 1_500;
 
     @Test
-    void every_acknowledged_write_is_there_after_all_processes_were_killed_at_once() {
+    void every_acknowledged_write_survives_killing_all_processes_at_once() {
         List<String> keys = IntStream.range(0, 400).mapToObj(i -> "key-" + i).toList();
         try (ClusterUnderTest cluster = ClusterUnderTest.up("power");
                 WriteLoad load = WriteLoad.on(cluster, keys, PARTITIONS, "")) {

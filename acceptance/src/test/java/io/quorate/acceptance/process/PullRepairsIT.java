@@ -17,8 +17,7 @@ class PullRepairsIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @Test
-    void a_record_that_changed_behind_a_replicas_back_is_repaired_when_asked_and_a_damaged_one_at_once()
-            throws IOException {
+    void a_diverged_record_is_repaired_on_request_and_a_corrupt_one_automatically() throws IOException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("pull", "--workers", "3", "--storage", "json")) {
             cluster.put("w1", "damaged", "right");
             String leader = cluster.get("c1", "/map?key=damaged").text("primaryId");

@@ -25,7 +25,7 @@ class QuorumIT {
      * worker.
      */
     @Test
-    void two_of_three_replicas_down_refuse_writes_until_one_returns_while_other_partitions_go_on() {
+    void a_partition_without_quorum_rejects_writes_until_a_replica_returns_while_others_continue() {
         try (ClusterUnderTest cluster =
                 ClusterUnderTest.up("quorum", "--partitions", "16", "--heartbeat-timeout", "60")) {
             List<String> keys = keyOfEach(16);
@@ -69,7 +69,7 @@ class QuorumIT {
     }
 
     @Test
-    void with_a_write_quorum_of_three_a_lost_worker_is_replaced_and_writes_return() {
+    void with_a_write_quorum_of_three_a_lost_worker_is_replaced_and_writes_resume() {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("all", "--partitions", "16", "--write-quorum", "3")) {
             cluster.kill("w3");
 
@@ -83,7 +83,7 @@ class QuorumIT {
     }
 
     @Test
-    void with_a_write_quorum_of_one_a_lost_worker_that_led_nothing_is_replaced_while_writes_go_on() throws IOException {
+    void with_a_write_quorum_of_one_a_lost_follower_is_replaced_while_writes_continue() throws IOException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("one", "--partitions", "1", "--write-quorum", "1")) {
             JsonNode partition = cluster.partitions().path("partitions").path(0);
             String leader = partition.path("leader").asString("");

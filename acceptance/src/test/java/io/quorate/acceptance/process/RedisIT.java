@@ -74,7 +74,7 @@ class RedisIT {
     }
 
     @Test
-    void jedisFindsOnEveryWorkerWhatItWroteOnAnother() {
+    void jedisReadsFromOneWorkerWhatItWroteToAnother() {
         for (boolean resp3 : new boolean[] {false, true}) {
             String prefix = "jedis" + resp3 + ":";
             try (Jedis one = jedis("w1", resp3);
@@ -103,7 +103,7 @@ class RedisIT {
     }
 
     @Test
-    void jedisPipelinesAreAnsweredInOrder() {
+    void jedisPipelineRepliesAreInOrder() {
         try (Jedis jedis = jedis("w2", true);
                 Pipeline pipeline = jedis.pipelined()) {
             List<Response<Long>> sums = new ArrayList<>();
@@ -146,7 +146,7 @@ class RedisIT {
     }
 
     @Test
-    void jedisScansFromOneWorkerToTheNext() {
+    void aScanCursorWorksOnEveryWorker() {
         Set<String> written = new HashSet<>();
         try (Jedis jedis = jedis("w1", true);
                 Pipeline pipeline = jedis.pipelined()) {
@@ -171,7 +171,7 @@ class RedisIT {
     }
 
     @Test
-    void whatExpiresIsGoneOnEveryWorker() {
+    void anExpiredKeyIsGoneOnEveryWorker() {
         try (Jedis one = jedis("w1", true);
                 Jedis other = jedis("w4", true)) {
             one.psetex("expiring", 700, "v");
@@ -212,7 +212,7 @@ class RedisIT {
     }
 
     @Test
-    void lettuceTalksToEveryWorker() throws ExecutionException, InterruptedException, TimeoutException {
+    void lettuceWorksAgainstAWorker() throws ExecutionException, InterruptedException, TimeoutException {
         RedisClient client = lettuce("w3");
         try (StatefulRedisConnection<String, String> connection = client.connect()) {
             RedisCommands<String, String> sync = connection.sync();
@@ -247,7 +247,7 @@ class RedisIT {
     }
 
     @Test
-    void acknowledgedIncrementsAreThereAfterTheLeaderWasKilled(TestReporter reporter) throws InterruptedException {
+    void acknowledgedIncrementsSurviveAFailover(TestReporter reporter) throws InterruptedException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("redis-loss")) {
             String leader = cluster.get("c1", "/map?key=redis-count").text("primaryId");
             List<Integer> others = cluster.workers().stream()

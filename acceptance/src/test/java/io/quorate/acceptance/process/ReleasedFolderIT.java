@@ -32,7 +32,7 @@ class ReleasedFolderIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "json", "0.2.0"})
-    void what_a_release_kept_is_there_and_can_be_changed(String storage) throws Exception {
+    void data_of_an_earlier_release_is_readable_and_writable(String storage) throws Exception {
         Path folder = unpacked(storage);
         JsonNode told = JsonMapper.shared().readTree(folder.resolve("told.json"));
         try (ClusterUnderTest cluster = ClusterUnderTest.of(folder)) {

@@ -36,7 +36,7 @@ class ReplacementIT {
     }
 
     @Test
-    void a_founding_controller_that_never_started_is_named_and_replaced_before_there_is_a_worker() {
+    void an_initial_controller_that_never_started_is_reported_and_replaced_before_any_worker_joins() {
         try (Machines machines = new Machines(List.of("c1", "c2", "c4"))) {
             machines.awaitAnswer("c1", "/health", "\"id\":\"c3\"");
             machines.awaitAnswer("c4", "/health", "\"id\":\"c4\"");

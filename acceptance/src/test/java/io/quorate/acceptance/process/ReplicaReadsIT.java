@@ -28,7 +28,7 @@ class ReplicaReadsIT {
     private static final int ROUNDS = 100;
 
     @Test
-    void bounded_and_local_reads_are_shared_by_the_replicas_and_see_what_they_have_to() {
+    void bounded_and_local_reads_are_spread_over_the_replicas_and_honor_their_guarantees() {
         try (ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("replica-reads", "--partitions", "8");
                 QuorateClient client =
                         QuorateClient.builder().address(cluster.address("c1")).build()) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Recovery from failures that the cluster cannot repair automatically. */
 class SalvageIT {
     @Test
-    void a_cluster_goes_on_without_most_controllers_and_then_without_most_replicas() throws IOException {
+    void a_cluster_recovers_from_losing_most_controllers_and_then_most_replicas() throws IOException {
         try (Machines machines = new Machines();
                 TestCluster copy = TestCluster.launch(1)) {
             machines.awaitWhole("c1");

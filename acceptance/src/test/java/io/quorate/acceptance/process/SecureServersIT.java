@@ -34,7 +34,7 @@ class SecureServersIT {
     }
 
     @Test
-    void the_steps_give_a_cluster_that_is_reached_and_a_certificate_for_another_host_is_reported()
+    void the_documented_steps_work_and_a_certificate_for_another_host_is_reported()
             throws IOException, InterruptedException {
         Files.writeString(
                 folder.resolve("quorate"),

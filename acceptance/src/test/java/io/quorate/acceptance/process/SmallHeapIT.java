@@ -19,7 +19,7 @@ class SmallHeapIT {
     private static final int SMALL_VALUES_EACH = 128;
 
     @Test
-    void a_worker_with_a_small_heap_takes_large_and_small_values_without_end() {
+    void a_worker_with_a_small_heap_keeps_accepting_large_and_small_values() {
         try (ClusterUnderTest cluster = ClusterUnderTest.withHeap("small-heap", HEAP)) {
             String large = "x".repeat((1 << 20) - 100);
             for (int i = 0; i < LARGE_VALUES; i++) {

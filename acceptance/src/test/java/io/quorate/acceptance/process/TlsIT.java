@@ -58,7 +58,7 @@ class TlsIT {
     }
 
     @Test
-    void what_one_client_writes_by_tls_all_read() {
+    void a_write_over_tls_is_visible_to_every_kind_of_client() {
         String https = CLUSTER.address("c1").replace("http:", "https:");
         try (QuorateClient client = QuorateClient.builder()
                 .address(https)
@@ -90,7 +90,7 @@ class TlsIT {
     }
 
     @Test
-    void who_does_not_show_the_right_certificate_stays_out() throws Exception {
+    void a_node_without_a_valid_certificate_is_rejected() throws Exception {
         Path folder = Quorate.freshFolder("tls-parts");
         CertificateAuthority authority = CertificateAuthority.create("Test", LIFE);
         for (String id : List.of("c1", "c2", "c3", "w1", "w2", "w4")) {

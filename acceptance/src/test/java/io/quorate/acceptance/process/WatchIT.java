@@ -23,7 +23,7 @@ class WatchIT {
     private static final int LEAVES_AFTER = 40;
 
     @Test
-    void every_change_is_shown_once_and_in_order_over_two_fail_overs(TestReporter reporter)
+    void every_change_is_delivered_once_and_in_order_across_two_failovers(TestReporter reporter)
             throws InterruptedException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("watch", "--partitions", "8");
                 QuorateClient client = QuorateClient.builder()

@@ -25,17 +25,17 @@ class HistoryCheckTest {
     private Path folder = Path.of("");
 
     @Test
-    void aHistoryThatOneOrderExplainsIsClean() throws IOException {
+    void aLinearizableHistoryPasses() throws IOException {
         assertThat(checked(history("key-1", "v1"))).isZero();
     }
 
     @Test
-    void aReadThatWasChangedIsAViolation() throws IOException {
+    void aStaleReadIsAViolation() throws IOException {
         assertThat(checked(history("key-1", "v0"))).isEqualTo(TortureMain.VIOLATION);
     }
 
     @Test
-    void everyKeyThatIsWrongIsNamed() throws IOException {
+    void everyViolatingKeyIsReported() throws IOException {
         List<Operation> both = new ArrayList<>(history("key-1", "v0"));
         both.addAll(history("key-2", "v0"));
         both.addAll(history("key-3", "v1"));

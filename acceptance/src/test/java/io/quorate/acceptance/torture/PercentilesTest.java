@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PercentilesTest {
     @Test
-    void theyAreTheNearestRanks() {
+    void percentilesUseTheNearestRank() {
         assertThat(Percentiles.of(LongStream.rangeClosed(1, 200).boxed().toList()))
                 .isEqualTo(new Percentiles(200, 100, 198, 200));
         assertThat(Percentiles.of(List.of(7L))).isEqualTo(new Percentiles(1, 7, 7, 7));

@@ -20,8 +20,7 @@ class TortureIT {
     private static final String FAULTS = "kill,kill-controller,pause,pause-controller,lose-disk,cut,fill-disk";
 
     @Test
-    void a_short_storm_breaks_no_promise_and_a_read_that_is_changed_afterwards_is_found(TestReporter reporter)
-            throws IOException {
+    void a_short_run_has_no_violations_and_a_tampered_history_is_detected(TestReporter reporter) throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
                 .resolve("torture");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class FiguresTest {
     @Test
-    void theMedianAndTheLongestOutageAreTold() {
+    void theMedianAndTheLongestOutageAreReported() {
         List<Outage> outages = DoubleStream.of(900, 300, 2_500, 400)
                 .mapToObj(millis -> new Outage(1, "w1", millis, 1_000))
                 .toList();
@@ -23,7 +23,7 @@ class FiguresTest {
     }
 
     @Test
-    void copiesAreToldInMillionsOfBytesASecond() {
+    void transferSpeedIsInDecimalMegabytesPerSecond() {
         Copying copying = new Copying(100, 2, result(10_000), result(25_000));
         assertThat(copying.megabytesPerSecond()).isBetween(52.4, 52.5);
         assertThat(copying.slowdown()).isEqualTo(2.5);

@@ -12,7 +12,7 @@ class StandingTest {
                          {"id": "w3", "status": "down"}]}""";
 
     @Test
-    void itIsWholeWhenNothingIsMissing() {
+    void theClusterIsHealthyWhenAllWorkersAndReplicasAreUp() {
         assertThat(standing(0, 0, 0).isHealthy(2)).isTrue();
         assertThat(standing(0, 0, 0).isHealthy(3)).isFalse();
         assertThat(standing(1, 0, 0).isHealthy(2)).isFalse();
@@ -21,7 +21,7 @@ class StandingTest {
     }
 
     @Test
-    void nothingIsKnownWithoutAnAnswer() {
+    void theStatusIsEmptyWithoutAResponse() {
         ClusterStatus unknown = new ClusterStatus(MAPPER.createObjectNode(), MAPPER.createObjectNode());
         assertThat(unknown.isHealthy(0)).isFalse();
         assertThat(unknown.leader(0)).isEmpty();

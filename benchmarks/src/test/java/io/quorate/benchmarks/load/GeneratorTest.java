@@ -21,7 +21,7 @@ class GeneratorTest {
     private static final Timing SHORT = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 0);
 
     @Test
-    void everyKindOfLoadIsAnsweredAndReadBack() throws IOException {
+    void everyWorkloadCompletesAndIsReadBack() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Generator generator = generator(store.address());
             generator.fill();
@@ -39,7 +39,7 @@ class GeneratorTest {
     }
 
     @Test
-    void anOpenLoopSendsAsManyAsItIsTold() throws IOException {
+    void anOpenLoopSendsAtTheConfiguredRate() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Timing paced = new Timing(Duration.ZERO, Duration.ofMillis(500), 1_000);
             LoadResult result = generator(store.address()).run(Load.parse("put:8"), paced, Span.UNHEARD);
@@ -48,7 +48,7 @@ class GeneratorTest {
     }
 
     @Test
-    void requestsThatAStoreIsBehindWithAreSeenToWait() throws IOException {
+    void openLoopLatencyIncludesQueueingTime() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             Timing tooFast = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 10_000_000);
             LoadResult result = generator(store.address()).run(Load.parse("put:8"), tooFast, Span.UNHEARD);
@@ -58,7 +58,7 @@ class GeneratorTest {
     }
 
     @Test
-    void aLoadEndsWhenItIsEnough() throws IOException {
+    void aListenerCanStopALoadEarly() throws IOException {
         Span atOnce = new Span() {
             @Override
             public void begins() {}
@@ -92,7 +92,7 @@ class GeneratorTest {
     }
 
     @Test
-    void aServerThatGoesAwayEndsTheRun() throws IOException {
+    void aLostServerEndsTheRun() throws IOException {
         try (LoopbackStore store = LoopbackStore.endingAfter(KEYS / 2)) {
             Generator generator = generator(store.address());
             assertThatThrownBy(generator::fill).isInstanceOf(LostServerException.class);
@@ -100,7 +100,7 @@ class GeneratorTest {
     }
 
     @Test
-    void nobodyThereIsToldAtOnce() throws IOException {
+    void aRefusedConnectionFailsImmediately() throws IOException {
         LoopbackStore gone = LoopbackStore.honest();
         gone.close();
         assertThatThrownBy(() -> generator(gone.address()).fill())

@@ -30,7 +30,7 @@ class LeaderMapTest {
     }
 
     @Test
-    void aPartitionWithoutALeaderIsRefused() {
+    void aPartitionWithoutALeaderIsRejected() {
         assertThatThrownBy(() -> LeaderMap.of(new JsonMapper().readTree("{\"partitions\": 1}"), 0, 1))
                 .hasMessageContaining("no leader");
     }

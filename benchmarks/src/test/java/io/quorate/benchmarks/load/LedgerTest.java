@@ -10,7 +10,7 @@ class LedgerTest {
     private final Ledger ledger = new Ledger(1, 1);
 
     @Test
-    void whatWasAcknowledgedMustBeThere() {
+    void anAcknowledgedWriteMustBeReadable() {
         Request first = begun();
         assertThat(ledger.oldest(0)).isZero();
         ledger.acknowledged(first);
@@ -33,7 +33,7 @@ class LedgerTest {
     }
 
     @Test
-    void aWriteOfUnknownFateMayTakeEffectLater() {
+    void aWriteWithAnUnknownOutcomeMayTakeEffectLater() {
         Request unknown = begun();
         Request later = begun();
         ledger.acknowledged(later);
@@ -41,7 +41,7 @@ class LedgerTest {
     }
 
     @Test
-    void stampsGoOnFromRunToRun() {
+    void stampsIncreaseAcrossRuns() {
         Request now = begun();
         Ledger next = new Ledger(1, 2);
         Request then = new Request();

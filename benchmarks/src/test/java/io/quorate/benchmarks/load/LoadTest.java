@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class LoadTest {
     @Test
-    void aLoadIsReadAsItIsWritten() {
+    void parseAndToStringRoundTrip() {
         assertThat(Load.parse("put:64x16"))
                 .isEqualTo(new Load(Kind.PUT, 64, 16))
                 .hasToString("put:64x16");
@@ -19,7 +19,7 @@ class LoadTest {
     }
 
     @Test
-    void whatIsNoLoadIsToldInWords() {
+    void anInvalidWorkloadIsExplained() {
         assertThatThrownBy(() -> Load.parse("put")).hasMessageContaining("KIND:CONNECTIONSxDEPTH");
         assertThatThrownBy(() -> Load.parse("post:3")).hasMessageContaining("ycsb-f");
         assertThatThrownBy(() -> Load.parse("put:0")).hasMessageContaining("1 to 10000 connections");

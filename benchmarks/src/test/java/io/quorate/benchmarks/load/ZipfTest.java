@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class ZipfTest {
     @Test
-    void theFirstNumberComesAsOftenAsTheLawSays() {
+    void theFirstRankHasItsZipfianFrequency() {
         Zipf zipf = new Zipf(1_000);
         SplittableRandom random = new SplittableRandom(1);
         int[] drawn = new int[1_000];
@@ -23,7 +23,7 @@ class ZipfTest {
     }
 
     @Test
-    void oneNumberIsAllThereIs() {
+    void aRangeOfOneAlwaysYieldsZero() {
         assertThat(new Zipf(1).next(new SplittableRandom(1))).isZero();
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class MicroMainTest {
     @Test
-    void whatTheCallerSaysIsNotSaidAgain() {
+    void theCallersOptionsOverrideTheDefaults() {
         assertThat(MicroMain.completed(List.of("-f", "3", "Replica")))
                 .startsWith("-f", "3", "Replica")
                 .containsOnlyOnce("-f")

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class PortsTest {
     @Test
-    void aPortThatIsTakenIsPassedOver() throws IOException {
+    void aPortInUseIsSkipped() throws IOException {
         int free = new Ports().take(2, -1_000);
         try (ServerSocket _ = new ServerSocket(free - 999, 1, InetAddress.getLoopbackAddress())) {
             assertThat(new Ports().take(2, -1_000)).isGreaterThan(free);

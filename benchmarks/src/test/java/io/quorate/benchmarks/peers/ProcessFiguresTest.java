@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class ProcessFiguresTest {
     @Test
-    void cpuTimeIsThatOfTheProcessAndOfItsEndedChildren() {
+    void cpuTimeIncludesExitedChildren() {
         String stat = "42 (a) b 7) S 1 42 42 0 -1 4194560 100 0 0 0 3 4 20 100 20 0 1 0 500 1000 10";
         assertThat(ProcessFigures.cpuMicros(stat, 11)).isEqualTo(127 * 10_000);
     }
@@ -20,7 +20,7 @@ class ProcessFiguresTest {
     }
 
     @Test
-    void aProcessThatIsGoneTakesNothing() {
+    void anExitedProcessReportsZero() {
         assertThat(ProcessFigures.cpuMicros(Long.MAX_VALUE)).isZero();
         assertThat(ProcessFigures.memoryBytes(Long.MAX_VALUE)).isZero();
     }

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class ClaimTest {
     @Test
-    void ratiosAreThoseOfTheRounds() {
+    void ratiosAreComputedPerRound() {
         assertThat(ratios(SampleMeasurements.writes())).containsExactly(new Summary(2, 1, 3), new Summary(1, 1, 1));
     }
 
     @Test
-    void whatWasMeasuredOnOneSideAloneHasNoRatio() {
+    void aSeriesWithoutACounterpartHasNoRatio() {
         assertThat(ratios(List.of(SampleMeasurements.of(Subject.QUORATE, "put:64", 1, 5))))
                 .isEmpty();
         assertThat(Claim.series(one -> one.subject() == Subject.QUORATE)).isEmpty();
@@ -28,14 +28,14 @@ class ClaimTest {
     }
 
     @Test
-    void theMiddleOfAnEvenNumberIsBetweenTwo() {
+    void theMedianOfAnEvenCountIsTheMeanOfTheMiddleTwo() {
         assertThat(Summary.of(List.of(4.0, 1.0, 2.0, 10.0))).isEqualTo(new Summary(3, 1, 10));
         assertThat(new Summary(1_234.5, 1, 2_000).text("%,.0f")).isEqualTo("1,235");
         assertThat(new Summary(1_234.5, 1, 2_000).range("%,.0f")).isEqualTo("1–2,000");
     }
 
     @Test
-    void theSameLoadIsMeasuredOnAllOneAfterTheOther() {
+    void seriesAreGroupedByWorkload() {
         List<Series> series = Claim.series(one -> true);
         assertThat(series).doesNotHaveDuplicates();
         long changes = 0;

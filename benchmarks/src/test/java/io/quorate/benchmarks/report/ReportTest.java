@@ -32,7 +32,7 @@ class ReportTest {
     }
 
     @Test
-    void aPageKeepsWhatSomebodyHasWrittenAroundTheFigures(@TempDir Path folder) throws IOException {
+    void textOutsideTheGeneratedRegionIsPreserved(@TempDir Path folder) throws IOException {
         Path page = folder.resolve("speed.md");
         Files.writeString(page, "# Speed\n\n" + ReportFile.BEGIN + "\nold\n" + ReportFile.END + "\n\nThe end.\n");
         new ReportFile(page).write(report);

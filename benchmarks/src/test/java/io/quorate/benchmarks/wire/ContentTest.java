@@ -16,7 +16,7 @@ class ContentTest {
     }
 
     @Test
-    void aValueTellsTheWriteThatMadeIt() {
+    void aValueIdentifiesItsWrite() {
         ByteBuffer out = ByteBuffer.allocate(100);
         new Content(100).value(out, Long.MAX_VALUE);
         assertThat(out.hasRemaining()).isFalse();
@@ -24,7 +24,7 @@ class ContentTest {
     }
 
     @Test
-    void aValueOfSomebodyElseHasNoStamp() {
+    void aForeignValueHasNoStamp() {
         ByteBuffer other = ByteBuffer.wrap("hello, this is text".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
         assertThat(Content.stampAt(other, 0, other.limit())).isEqualTo(Content.NO_STAMP);
         assertThat(Content.stampAt(other, 0, 3)).isEqualTo(Content.NO_STAMP);

@@ -16,7 +16,7 @@ class EtcdWireTest {
     private final Heard heard = new Heard();
 
     @Test
-    void headersComeInFullOnceAndThenByTheirPlaces() {
+    void headersAreSentAsLiteralsOnceAndThenAsIndexes() {
         ByteBuffer first = ByteBuffer.allocate(1_000);
         wire.get(first, 7);
         assertThat(PiecedAnswers.text(first))
@@ -29,7 +29,7 @@ class EtcdWireTest {
     }
 
     @Test
-    void answersComeInAnyOrderAndInPieces() {
+    void responsesMayArriveOutOfOrderAndFragmented() {
         ask(3);
         String value = HexFormat.of().formatHex("00000000000000ff".getBytes(StandardCharsets.US_ASCII));
         String keyValue = "0a016b" + "1005" + "2a10" + value;
@@ -60,7 +60,7 @@ class EtcdWireTest {
     }
 
     @Test
-    void noMoreIsSentThanTheServerHasRoomFor() {
+    void theFlowControlWindowIsRespected() {
         int asked = 0;
         ByteBuffer out = ByteBuffer.allocate(100_000);
         while (wire.isOpen() && asked < 10_000) {
@@ -72,7 +72,7 @@ class EtcdWireTest {
     }
 
     @Test
-    void anEndedConnectionEndsTheRun() {
+    void goAwayEndsTheRun() {
         byte[] sent = HexFormat.of().parseHex(frame(7, 0, 0, "0000000000000000"));
         assertThatThrownBy(() -> PiecedAnswers.read(wire, sent, 99, heard)).hasMessageContaining("GOAWAY");
     }

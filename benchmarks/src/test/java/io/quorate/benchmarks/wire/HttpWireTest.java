@@ -12,7 +12,7 @@ class HttpWireTest {
     private final HttpWire wire = new HttpWire(new Content(16));
 
     @Test
-    void requestsAreThoseOfKv() {
+    void requestsUseTheKvRoutes() {
         ByteBuffer out = ByteBuffer.allocate(1_000);
         wire.put(out, 7, 255);
         wire.scan(out, 1_234, 9);
@@ -23,7 +23,7 @@ class HttpWireTest {
     }
 
     @Test
-    void answersAreFoundHoweverTheyAreCut() {
+    void responsesAreParsedAtAnyFragmentSize() {
         String sent = "HTTP/1.1 201 Created\r\netag: \"1-2\"\r\ncontent-length: 2\r\n\r\n{}"
                 + "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 16\r\nx: y\r\n\r\n00000000000000ff"
                 + "HTTP/1.1 404 Not Found\r\ncontent-length: 4\r\n\r\nnone"

@@ -25,7 +25,7 @@ class RedisWireTest {
     }
 
     @Test
-    void answersAreFoundHoweverTheyAreCut() {
+    void repliesAreParsedAtAnyFragmentSize() {
         String sent = "+OK\r\n$16\r\n00000000000000ff\r\n$-1\r\n-TRYAGAIN later\r\n+OK\r\n";
         for (int pieceBytes = 1; pieceBytes <= sent.length(); pieceBytes++) {
             heard.answers.clear();
@@ -44,7 +44,7 @@ class RedisWireTest {
     }
 
     @Test
-    void aRefusedWriteThatWaitsEndsTheRun() {
+    void aRejectedWriteThatWaitsEndsTheRun() {
         assertThatThrownBy(() -> read(new RedisWire(CONTENT, Wait.REPLICA), "-MISCONF disk\r\n", 99))
                 .hasMessage("Redis returned an error: -MISCONF disk");
     }

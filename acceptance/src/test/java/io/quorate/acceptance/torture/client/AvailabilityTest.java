@@ -22,7 +22,7 @@ class AvailabilityTest {
     }
 
     @Test
-    void whatWasBegunBeforeTheFaultDoesNotCount() {
+    void writesStartedBeforeTheFaultDoNotCount() {
         applied(90, 120);
         applied(190, 200);
 
@@ -30,7 +30,7 @@ class AvailabilityTest {
     }
 
     @Test
-    void aPartitionThatIsNeverWrittenAgainIsAwayUntilTheEnd() {
+    void aPartitionThatIsNeverWrittenAgainIsUnavailableUntilTheEnd() {
         applied(110, 120);
 
         assertThat(availability.longestGapNanos(0, 100, 1_000)).isEqualTo(880);

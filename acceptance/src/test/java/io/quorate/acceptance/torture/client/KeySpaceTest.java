@@ -10,7 +10,7 @@ class KeySpaceTest {
     private final KeySpace keys = new KeySpace();
 
     @Test
-    void aKeyGivesWayToAnotherAfterABoundedNumberOfCalls() {
+    void aKeyIsRetiredAfterAFixedNumberOfOperations() {
         int before = keys.all().size();
         KeySpace.Use use = keys.pick(new SplittableRandom(1));
 
@@ -23,7 +23,7 @@ class KeySpaceTest {
     }
 
     @Test
-    void aKeyGivesWaySoonerWhenTheFateOfManyCallsIsUnknown() {
+    void aKeyIsRetiredSoonerWhenManyOutcomesAreUnknown() {
         int before = keys.all().size();
         KeySpace.Use use = keys.pick(new SplittableRandom(1));
 

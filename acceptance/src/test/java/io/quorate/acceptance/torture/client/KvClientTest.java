@@ -53,13 +53,13 @@ class KvClientTest {
     }
 
     @Test
-    void whatIsAnsweredWithSuccessIsApplied() {
+    void aSuccessfulWriteIsApplied() {
         assertThat(ending(201, "{}", PUT)).isEqualTo(applied(false));
         assertThat(ending(200, "{}", PUT)).isEqualTo(applied(true));
     }
 
     @Test
-    void onlyWhatSaysSoIsNotApplied() {
+    void aWriteIsNotAppliedOnlyIfTheResponseSaysSo() {
         assertThat(ending(503, "{\"outcome\":\"not_applied\"}", PUT)).isEqualTo(new Result.NotApplied());
         assertThat(ending(507, "{\"outcome\":\"not_applied\"}", PUT)).isEqualTo(new Result.NotApplied());
         assertThat(ending(504, "{\"outcome\":\"unknown\"}", PUT)).isEqualTo(new Result.Unknown());
@@ -69,7 +69,7 @@ class KvClientTest {
     }
 
     @Test
-    void aReadSeesAValueOrNoneOrNothing() {
+    void aReadIsFoundMissingOrUnknown() {
         assertThat(ending(200, "v7", READ))
                 .isEqualTo(new Result.ReadValue(Optional.of("v7"), Optional.of(new Revision(3, 4))));
         assertThat(ending(404, "{}", READ)).isEqualTo(new Result.ReadValue(Optional.empty(), Optional.empty()));
@@ -77,7 +77,7 @@ class KvClientTest {
     }
 
     @Test
-    void anAnswerThatAWorkerMustNotGiveIsKept() {
+    void anUnexpectedResponseIsRecorded() {
         KvClient kv = client();
         status = 500;
         body = "{}";
@@ -88,7 +88,7 @@ class KvClientTest {
     }
 
     @Test
-    void aWriteThatNobodyTookIsNotApplied() throws IOException {
+    void aWriteWhoseConnectionIsRefusedIsNotApplied() throws IOException {
         int nobody;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = socket.getLocalPort();

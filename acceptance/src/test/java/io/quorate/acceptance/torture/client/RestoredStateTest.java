@@ -36,7 +36,7 @@ class RestoredStateTest {
 
     @ParameterizedTest
     @CsvSource({"acknowledged,2", "unknown,3", "meanwhile,4"})
-    void theLastAcknowledgedWriteAndThoseUnderWayAreAllowed(String value, int index) throws IOException {
+    void theLastAcknowledgedWriteAndWritesInFlightAreAllowed(String value, int index) throws IOException {
         assertThat(violations(Map.of("key", found(value, index)))).isEmpty();
     }
 
@@ -50,7 +50,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void aMissingKeyADeletedOneAndOneThatNobodyWroteAreViolations() throws IOException {
+    void missingDeletedAndNeverWrittenKeysAreViolations() throws IOException {
         assertThat(violations(Map.of("deleted", found("old", 1), "stray", found("old", 1))))
                 .hasSize(3);
     }

@@ -14,7 +14,7 @@ class LeftoversTest {
     private Path folder = Path.of("");
 
     @Test
-    void aFolderWithSomethingElseInItIsLeftAlone() throws IOException {
+    void aDirectoryWithOtherFilesIsNotTouched() throws IOException {
         Path mine = Files.writeString(folder.resolve("mine"), "kept");
 
         assertThatThrownBy(() -> Leftovers.remove(folder)).hasMessageContaining("--data");
@@ -23,7 +23,7 @@ class LeftoversTest {
     }
 
     @Test
-    void theFolderOfAnEarlierRunIsEmptied() throws IOException {
+    void theDirectoryOfAnEarlierRunIsEmptied() throws IOException {
         Leftovers.remove(folder);
         Files.createDirectories(folder.resolve("w1/data"));
         Files.writeString(folder.resolve("w1/data/log"), "old");
@@ -35,7 +35,7 @@ class LeftoversTest {
     }
 
     @Test
-    void theFolderOfARunThatGoesOnIsLeftAlone() {
+    void theDirectoryOfALiveRunIsNotTouched() {
         Leftovers.remove(folder);
 
         assertThatThrownBy(() -> Leftovers.remove(folder)).hasMessageContaining("is using");

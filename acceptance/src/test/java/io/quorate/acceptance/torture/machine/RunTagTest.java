@@ -9,7 +9,7 @@ class RunTagTest {
     private static final long GREATEST_PID = 1L << 22;
 
     @Test
-    void whatARunMadeNamesTheRun() {
+    void aResourceNameIdentifiesItsRun() {
         assertThat(RunTag.in(new RunTag(4711).of("w4"))).contains(new RunTag(4711));
         assertThat(RunTag.in(new RunTag(4711).text())).contains(new RunTag(4711));
         assertThat(RunTag.in("eth0")).isEmpty();
@@ -17,7 +17,7 @@ class RunTagTest {
     }
 
     @Test
-    void itIsShortEnoughForAnInterface() {
+    void aTagFitsInAnInterfaceName() {
         assertThat(new RunTag(GREATEST_PID).of("w99").length()).isLessThanOrEqualTo(LONGEST_INTERFACE_NAME);
     }
 
