@@ -103,6 +103,6 @@ class ReleaseIT {
             status='./quorate status --controller https://localhost:4620 --credentials secure/credentials'
             $status || true
             SSL_CERT_FILE=secure/ca.crt $status
-            """)).containsSubsequence("is not from an authority that is trusted", "1 of 1 workers up");
+            """)).containsSubsequence("is not signed by a trusted CA", "1 of 1 workers up");
     }
 }

@@ -74,7 +74,7 @@ class BackupIT {
     void a_backup_requires_valid_credentials_and_its_encryption_key() throws IOException {
         put(old, "doc/a", "first");
         assertThat(refused("backup", "start", TARGET, at(old)))
-                .contains("refuses the credentials", "SignatureDoesNotMatch")
+                .contains("rejected the credentials", "SignatureDoesNotMatch")
                 .doesNotContain("wrong-secret");
 
         Files.writeString(folder.resolve("s3"), bucket.profile(Bucket.SECRET));
@@ -102,7 +102,7 @@ class BackupIT {
         String meanwhile = "--at=" + Instant.now().toString().replace('T', ' ').replace("Z", " UTC");
         put(old, "doc/a", "third");
         assertThat(old.ask("w1", "DELETE", "doc/b", Map.of(), "").statusCode()).isEqualTo(204);
-        awaitProblem("does not answer");
+        awaitProblem("is unreachable");
         bucket.server.start();
         awaitBackedUp();
         await("the lag falls").atMost(LIMIT).until(() -> lagSeconds() < 3);
@@ -157,7 +157,7 @@ class BackupIT {
                 .until(() -> standing().at("/backup/copiesDue").asInt() == 0);
         old.start(copier);
         assertThat(done("backup", "verify", "--drill", TARGET, keyFlag, s3Flag))
-                .contains("serves the backup's 11 keys", "Every file reads back");
+                .contains("serves the backup's 11 keys", "All files are intact");
         old.awaitWhole(LIMIT);
     }
 
@@ -230,9 +230,11 @@ class BackupIT {
         worker.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process stray = worker.start();
         try {
-            awaitProblem("worker stray: /proc/self/cwd/" + relative + " is not what the controller has");
+            awaitProblem("worker stray: /proc/self/cwd/" + relative + " differs from what the controller sees");
             assertThat(unmounted).isEmptyDirectory();
-            assertThat(old.folder().resolve("w1/log.txt")).content().doesNotContain("is not what the controller has");
+            assertThat(old.folder().resolve("w1/log.txt"))
+                    .content()
+                    .doesNotContain("differs from what the controller sees");
         } finally {
             stray.destroyForcibly();
         }

@@ -69,7 +69,7 @@ class UnderscoredHostsIT {
 
         assertThat(quorate("status", "https://stack_other:" + port, "tls/c1"))
                 .contains("name matching stack_other", "quorate cert");
-        assertThat(quorate("status", controller, "other")).contains("is not from an authority that is trusted");
+        assertThat(quorate("status", controller, "other")).contains("is not signed by a trusted CA");
     }
 
     private void certify(CertificateAuthority ca, Subject whom, String host) throws Exception {

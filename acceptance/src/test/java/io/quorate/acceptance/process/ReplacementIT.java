@@ -41,7 +41,7 @@ class ReplacementIT {
             machines.awaitAnswer("c1", "/health", "\"id\":\"c3\"");
             machines.awaitAnswer("c4", "/health", "\"id\":\"c4\"");
 
-            assertThat(machines.run(2, "drain", "w1")).contains("c3 does not answer", "quorate controller remove c3");
+            assertThat(machines.run(2, "drain", "w1")).contains("c3 is not responding", "quorate controller remove c3");
             assertThat(machines.run(0, "controller", "replace", "c3", machines.address("c4")))
                     .contains("c4")
                     .doesNotContain("c3");

@@ -54,7 +54,7 @@ class RestoredDiskIT {
         await("the stale disk is detected")
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(partition().path("detail").asString())
-                        .contains(restored + " with its original disk (it runs on an old copy)"));
+                        .contains(restored + " with its original disk (it is running on a stale disk)"));
         assertThat(cluster.read(behind, "key").isSuccess())
                 .as("the old value is not served")
                 .isFalse();

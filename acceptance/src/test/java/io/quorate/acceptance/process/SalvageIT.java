@@ -46,7 +46,7 @@ class SalvageIT {
     private static void loseControllers(Machines machines, NewKeys load) throws IOException {
         String folder = machines.folder("c1").toString();
         machines.kill("c1");
-        assertThat(machines.run(1, "controller", "recover", folder, "--yes")).contains("still answers");
+        assertThat(machines.run(1, "controller", "recover", folder, "--yes")).contains("is still running");
         machines.awaitWhole("c2");
         machines.run(0, "drain", "w1");
         load.awaitMore(50);

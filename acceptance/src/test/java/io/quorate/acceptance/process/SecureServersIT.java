@@ -52,18 +52,18 @@ class SecureServersIT {
                 run(line);
             }
         }
-        awaitOutput("c1", "The user admin has the password");
+        awaitOutput("c1", "Created user admin with the password");
         awaitOutput("w1", "Joined cluster");
 
         assertThat(run(steps.getLast())).contains("SECURITY=required", "written", "hello");
-        assertThat(folder.resolve("w1.txt")).content().doesNotContain("Clients will refuse");
+        assertThat(folder.resolve("w1.txt")).content().doesNotContain("Clients will reject");
 
         run("./quorate cert worker w2 w2-tls --authority ca --name localhost");
         start(
                 "ID=w2 TLS_DIR=w2-tls PORT=" + (port + 2) + " CONTROLLER=https://localhost:" + port
                         + " ./quorate worker",
                 "w2");
-        awaitOutput("w2", "is not for 127.0.0.1");
+        awaitOutput("w2", "is not valid for 127.0.0.1");
     }
 
     private List<String> steps() throws IOException {

@@ -100,14 +100,14 @@ class TlsIT {
         SSLContext w1 = context(folder.resolve("w1"));
 
         try (Parts parts = new Parts(Path.of(System.getProperty("quorate.dist")), folder, true)) {
-            parts.awaitPrinted("c1", "its certificate is of no authority in ca.crt");
+            parts.awaitPrinted("c1", "the peer's certificate is not signed by a CA in ca.crt");
             assertThat(heartbeatOfW2(parts.address("c1"), w1)).contains("Only worker w2 itself");
             assertThat(heartbeatOfW2(parts.address("c1").replace("https:", "http:"), w1))
                     .contains("https instead of http");
 
             Parts.certify(folder, "w3", authority, authority);
-            parts.awaitPrinted("w3", "w3 is linked to w1");
-            parts.awaitPrinted("w1", "w1 is linked to w3");
+            parts.awaitPrinted("w3", "w3 connected to w1");
+            parts.awaitPrinted("w1", "w1 connected to w3");
         }
     }
 
