@@ -71,7 +71,7 @@ class TwoRegionsIT {
             }
             assertThat(ocean.programs.run(Programs.words("quorate status --controller " + controller)))
                     .contains(
-                            "if region us is lost: all partitions go on",
+                            "if region us is lost: all partitions stay available",
                             "if region eu is lost: 8 of 8 partitions wait until it returns");
 
             ocean.cut = true;

@@ -57,7 +57,7 @@ class SalvageIT {
         assertThat(machines.run(0, "controller", "recover", folder, "--yes")).contains("aside-metadata");
         machines.start("c1");
         machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
-        assertThat(machines.run(0, "salvage", "--yes")).contains("Every worker was heard");
+        assertThat(machines.run(0, "salvage", "--yes")).contains("All workers are reachable");
         machines.awaitWhole("c1");
     }
 
