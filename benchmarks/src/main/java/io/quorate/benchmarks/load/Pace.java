@@ -26,7 +26,6 @@ final class Pace {
         return perSecond > 0;
     }
 
-    /** Whether a request is due. */
     boolean isDue(long nowNanos) {
         return !isOpen() || nowNanos - dueNanos() >= 0;
     }

@@ -60,7 +60,6 @@ record Program(String title, String name, String debianPackage) {
         }
     }
 
-    /** The title with the version. */
     String text() {
         return title + version().map(number -> " " + number).orElse("");
     }

@@ -97,7 +97,6 @@ public final class Stores implements AutoCloseable {
         return List.copyOf(commandLine);
     }
 
-    /** The programs with their versions. */
     public List<String> versions() {
         return List.copyOf(versions);
     }

@@ -46,7 +46,6 @@ public final class Content {
         return STAMP_BYTES + restBytes;
     }
 
-    /** Writes a key. */
     public static void key(ByteBuffer out, int key) {
         out.put(KEY_BEGIN);
         digits(out, key, KEY_DIGITS);
@@ -68,7 +67,6 @@ public final class Content {
         out.position(end);
     }
 
-    /** Writes the value with that stamp. */
     public void value(ByteBuffer out, long stamp) {
         for (int shift = Long.SIZE - 4; shift >= 0; shift -= 4) {
             out.put(HEXADECIMAL[(int) (stamp >>> shift) & 0xF]);

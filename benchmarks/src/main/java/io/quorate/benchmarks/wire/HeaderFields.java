@@ -28,12 +28,10 @@ final class HeaderFields {
     private final Field trailers = new Field(NO_NAME, "te", "trailers");
     private int added;
 
-    /** Writes the fields of a {@code Put}. */
     void put(ByteBuffer out) {
         write(out, put);
     }
 
-    /** Writes the fields of a {@code Range}. */
     void range(ByteBuffer out) {
         write(out, range);
     }

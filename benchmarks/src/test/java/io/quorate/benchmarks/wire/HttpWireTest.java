@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(10)
 class HttpWireTest {
-    private final HttpWire wire = new HttpWire(new Content(16));
+    private static final Content CONTENT = new Content(16);
+
+    private final HttpWire wire = new HttpWire(CONTENT);
 
     @Test
     void requestsUseTheKvRoutes() {
@@ -30,8 +32,7 @@ class HttpWireTest {
                 + "HTTP/1.1 503 Service Unavailable\r\ncontent-length: 4\r\n\r\nwait";
         for (int pieceBytes = 1; pieceBytes <= sent.length(); pieceBytes++) {
             Heard heard = new Heard();
-            PiecedAnswers.read(
-                    new HttpWire(new Content(16)), sent.getBytes(StandardCharsets.US_ASCII), pieceBytes, heard);
+            PiecedAnswers.read(new HttpWire(CONTENT), sent.getBytes(StandardCharsets.US_ASCII), pieceBytes, heard);
             assertThat(heard.answers).containsExactly("0 done", "1 has 255", "2 missing", "3 refused: 503 wait");
         }
     }

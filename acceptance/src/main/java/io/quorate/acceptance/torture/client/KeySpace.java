@@ -103,7 +103,6 @@ final class KeySpace {
         }
     }
 
-    /** Every key that was ever used. */
     Set<String> all() {
         return new TreeSet<>(all);
     }

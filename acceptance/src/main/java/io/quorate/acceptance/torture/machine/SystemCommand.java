@@ -63,7 +63,6 @@ final class SystemCommand {
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
     }
 
-    /** Whether this process runs as root. */
     static boolean isRoot() {
         try {
             return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
