@@ -12,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +35,6 @@ class AccessCommandsTest {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private HttpServer controller;
     private String response = ACCESS;
-    private final Map<String, String> responsesByPath = new ConcurrentHashMap<>();
 
     @BeforeEach
     void startController() throws IOException {
@@ -46,9 +43,8 @@ class AccessCommandsTest {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             requests.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body).strip());
             requests.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
-            String said = responsesByPath.getOrDefault(exchange.getRequestURI().getPath(), response);
-            byte[] bytes = said.getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(said.contains("urn:quorate:problem") ? 403 : 200, bytes.length);
+            byte[] bytes = response.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(response.contains("urn:quorate:problem") ? 403 : 200, bytes.length);
             exchange.getResponseBody().write(bytes);
             exchange.close();
         });
@@ -80,7 +76,7 @@ class AccessCommandsTest {
                         "ROLE  GRANTS",
                         "app   write:app/, monitor",
                         "none  -",
-                        "ID      USER  ENDS",
+                        "ID      USER  EXPIRES",
                         "k3d9x2  bot   2027-01-01T00:00:00Z");
         assertThat(requests).containsOnly("GET /admin/access");
     }
@@ -126,6 +122,24 @@ class AccessCommandsTest {
     }
 
     @Test
+    void anInvalidGrantIsExplainedInCommandLineSyntax() {
+        assertThat(run("role", "set", "x", "rw:app/")).isEqualTo(ExitCode.USAGE);
+
+        assertThat(command.errors.toString())
+                .contains("Invalid grant 'rw:app/'", "quorate role set x write:app/")
+                .doesNotContain("{");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aResponseWithoutARequiredMemberIsAnError() {
+        response = "{\"security\":\"off\",\"roles\":{},\"tokens\":{}}";
+
+        assertThat(run("user", "list")).isNotZero();
+        assertThat(command.errors.toString()).contains("incomplete or invalid", "users");
+    }
+
+    @Test
     void onlyTheTokenIsPrintedToStandardOutput() {
         response = "{\"id\":\"k3d9x2\",\"token\":\"t0ken\",\"user\":\"bot\"}";
 
@@ -139,7 +153,7 @@ class AccessCommandsTest {
     void aCredentialsFileAuthenticates() throws IOException {
         Path file = Files.writeString(directory.resolve("credentials"), "token=t0ken");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        response = "{\"user\":\"alice\",\"roles\":[\"app\"]}";
+        response = "{\"user\":\"alice\",\"roles\":[\"app\"],\"grants\":[],\"security\":\"required\"}";
 
         assertThat(run("whoami", "--credentials", file.toString())).isZero();
         assertThat(requests).containsExactly("GET /admin/whoami", "Bearer t0ken");
@@ -148,18 +162,6 @@ class AccessCommandsTest {
 
     private static String problem(String type) {
         return "{\"type\":\"urn:quorate:problem:" + type + "\",\"detail\":\"Because.\",\"outcome\":\"not_applied\"}";
-    }
-
-    @Test
-    void aUserWithoutMonitorPermissionFindsWorkersInTheMap() {
-        String self = "http://127.0.0.1:" + controller.getAddress().getPort();
-        responsesByPath.put("/workers", problem("forbidden"));
-        responsesByPath.put("/map", "{\"workers\":{\"w1\":{\"http\":\"" + self + "\"}}}");
-        response = "{\"deleted\":3}";
-
-        assertThat(run("del-prefix", "app/", "--yes")).isZero();
-        assertThat(requests).hasSize(3).first().isEqualTo("GET /workers");
-        assertThat(command.printed.toString()).startsWith("3 keys deleted");
     }
 
     @Test
@@ -172,7 +174,7 @@ class AccessCommandsTest {
 
     @Test
     void securityIsAClusterSetting() {
-        response = "{\"replicas\":3,\"security\":\"required\"}";
+        response = "{\"partitions\":1,\"replicas\":3,\"writeQuorum\":2,\"mapVersion\":1,\"security\":\"required\"}";
 
         assertThat(run("config", "set", "security", "Required")).isZero();
         assertThat(requests).containsExactly("POST /admin/settings {\"security\":\"required\"}");

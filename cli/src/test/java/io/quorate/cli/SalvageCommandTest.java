@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SalvageCommandTest {
     private static final byte[] PLAN = """
         {"lost": "replicas", "problem": "too few workers are left", "gone": ["w2", "w3"], "warnings": [],
-         "losses": [{"partition": 5, "committedIndex": 9, "survivors": [{"worker": "w1", "term": 2, "index": 7}]}]}
+         "losses": [{"partition": 5, "committedIndex": 9, "survivors": [{"worker": "w1", "term": 2, "index": 7, "damaged": false}]}]}
         """.getBytes(StandardCharsets.UTF_8);
 
     @Test
@@ -33,7 +33,7 @@ class SalvageCommandTest {
             assertThat(command.run(new String[] {"salvage", "--controller", address}))
                     .isEqualTo(ExitCode.USAGE);
             assertThat(command.printed.toString())
-                    .contains("Gone: w2, w3", "any write after revision 2-7; at least 2 of them")
+                    .contains("Lost workers: w2, w3", "any write after revision 2-7; at least 2 of them")
                     .doesNotContain("--yes");
             assertThat(command.errors.toString()).contains("too few workers are left");
         } finally {

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the controller of a cluster how it stands. Thread-safe. */
+/** Polls a cluster's controller for its status. Thread-safe. */
 final class ClusterProbe implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final long POLL_MILLIS = 50;
@@ -22,24 +22,23 @@ final class ClusterProbe implements AutoCloseable {
         this.controller = controller;
     }
 
-    /** How everything stands now; when the controller does not answer, nothing is known of anything. */
+    /** Returns the current status, which is empty if the controller does not respond. */
     ClusterStatus status() {
         return new ClusterStatus(get("/workers"), get("/partitions"));
     }
 
     private JsonNode get(String target) {
-        return http.get(controller, target, REQUEST_TIMEOUT) instanceof Http.Reply.Response answered
-                        && answered.isSuccess()
-                ? answered.json()
+        return http.get(controller, target, REQUEST_TIMEOUT) instanceof Http.Reply.Response response
+                        && response.isSuccess()
+                ? response.json()
                 : new JsonMapper().createObjectNode();
     }
 
     /**
-     * Waits for a condition.
+     * Returns the first status that meets a condition.
      *
-     * @param description in words that follow "not"
-     * @return how things stood when it held
-     * @throws IllegalStateException when it does not hold by then
+     * @param description completes "The cluster is not ..."
+     * @throws IllegalStateException on timeout
      */
     ClusterStatus await(String description, Duration limit, Predicate<ClusterStatus> condition) {
         long deadlineNanos = System.nanoTime() + limit.toNanos();

@@ -4,13 +4,13 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How a cluster stands, as its controller says.
+ * The status of a cluster, as reported by its controller.
  *
- * @param workers the answer of {@code GET /workers}
- * @param partitions the answer of {@code GET /partitions}
+ * @param workers the response of {@code GET /workers}
+ * @param partitions the response of {@code GET /partitions}
  */
 record ClusterStatus(JsonNode workers, JsonNode partitions) {
-    /** A worker as the controller sees it, if it was ever heard. */
+    /** Returns the worker, if it is registered. */
     Optional<Worker> worker(String id) {
         for (JsonNode each : workers.path("workers")) {
             if (each.path("id").asString("").equals(id)) {
@@ -26,8 +26,8 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
     /**
      * A worker.
      *
-     * @param starts how often it was started
-     * @param holds replicas on it
+     * @param starts the number of its startups
+     * @param holds the number of its replicas
      */
     record Worker(String status, long starts, int holds) {
         boolean isUp() {
@@ -35,25 +35,24 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
         }
     }
 
-    /** Whether so many workers are up and every partition has its leader and all its replicas, and none moves. */
-    boolean isHealthy(int workersWanted) {
+    /** Whether at least this many workers are up and all partitions are healthy. */
+    boolean isHealthy(int minWorkers) {
         int up = 0;
         for (JsonNode each : workers.path("workers")) {
             up += each.path("status").asString("").equals("up") ? 1 : 0;
         }
-        return up >= workersWanted
+        return up >= minWorkers
                 && partitionCount() > 0
                 && count("underReplicated") == 0
                 && count("leaderless") == 0
                 && count("moving") == 0;
     }
 
-    /** How many partitions there are. */
     int partitionCount() {
         return Math.max(0, count("partitions"));
     }
 
-    /** Who leads the partition, if somebody does. */
+    /** Returns the partition's leader, if any. */
     Optional<String> leader(int partition) {
         for (JsonNode each : partitions.path("partitions")) {
             if (each.path("partition").asInt(-1) == partition) {
@@ -63,7 +62,7 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
         return Optional.empty();
     }
 
-    /** The summary in words, for whoever waited in vain. */
+    /** Returns the partition summary, for a timeout message. */
     String summary() {
         return partitions.path("summary").toString();
     }

@@ -2,16 +2,17 @@ package io.quorate.cli.cluster;
 
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.access.Secrets;
+import io.quorate.server.http.controller.AdminApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class AdminBootstrap {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int PASSWORD_CHARS = 20;
-    private static final int TOKEN_DAYS = 3_650;
 
     private final ClusterPlan plan;
     private final SecurityFiles directory;
@@ -45,13 +45,16 @@ final class AdminBootstrap {
         if (!plan.secure() || directory.isAuthenticationRequired()) {
             return List.of();
         }
-        try (ClusterClient cluster =
-                new ClusterClient(plan.controllerAddresses(), REQUEST_TIMEOUT, directory.trust())) {
+        try (AdminClient cluster =
+                new AdminClient(new ClusterClient(plan.controllerAddresses(), REQUEST_TIMEOUT, directory.trust()))) {
             if (password == null) {
                 password = createAdministrator(cluster);
             }
             if (!isRequired) {
-                cluster.post("/admin/settings", Map.of("security", "required"));
+                cluster.post(
+                        "/admin/settings",
+                        new AdminApi.SettingsUpdate(Optional.empty(), Optional.empty(), Optional.of("required")),
+                        AdminApi.Settings.class);
                 isRequired = true;
             }
             List<String> open = unsecuredWorkers();
@@ -81,16 +84,14 @@ final class AdminBootstrap {
     }
 
     /** Creates the user, stores a token for it in the cluster directory, and returns the password. */
-    private String createAdministrator(ClusterClient cluster) throws RequestFailedException, IOException {
-        String made = Secrets.newToken().substring(0, PASSWORD_CHARS);
-        cluster.change(
-                "PUT",
-                "/admin/users/" + SecurityFiles.ADMINISTRATOR,
-                Map.of("password", made, "roles", List.of("admin")));
-        directory.saveToken(
-                cluster.post("/admin/tokens", Map.of("user", SecurityFiles.ADMINISTRATOR, "days", TOKEN_DAYS))
-                        .path("token")
-                        .asString(""));
-        return made;
+    private String createAdministrator(AdminClient cluster) throws RequestFailedException, IOException {
+        String generated = Secrets.newToken().substring(0, PASSWORD_CHARS);
+        String user = SecurityFiles.ADMINISTRATOR;
+        cluster.put(
+                "/admin/users", user, new AdminApi.UserUpdate(Optional.of(List.of("admin")), Optional.of(generated)));
+        AdminApi.CreateToken request = new AdminApi.CreateToken(user, Optional.of(AdminApi.CreateToken.MAX_DAYS));
+        directory.saveToken(cluster.post("/admin/tokens", request, AdminApi.CreatedToken.class)
+                .token());
+        return generated;
     }
 }

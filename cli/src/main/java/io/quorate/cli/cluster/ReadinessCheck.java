@@ -1,12 +1,13 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.Http;
+import io.quorate.server.http.controller.AdminApi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import tools.jackson.databind.JsonNode;
 
 /** Queries the controllers to determine whether a cluster is ready to serve requests. */
 final class ReadinessCheck {
@@ -16,7 +17,7 @@ final class ReadinessCheck {
     private final ClusterPlan plan;
     private final Supplier<List<String>> securing;
 
-    /** Set once the cluster has served. Securing it makes the controllers refuse the anonymous checks of this class. */
+    /** Set once the cluster has served. Securing it makes the controllers reject the anonymous checks of this class. */
     private boolean served;
 
     /** @param securing advances the security setup once the cluster is serving, and returns its unmet conditions */
@@ -37,10 +38,10 @@ final class ReadinessCheck {
         List<String> unmet = new ArrayList<>();
         Optional<String> active = Optional.empty();
         for (NodePlan controller : plan.controllerNodes()) {
-            Optional<JsonNode> health = json(plan.http(controller), "/health");
+            Optional<AdminApi.Health> health = get(plan.http(controller), "/health", AdminApi.Health.class);
             if (health.isEmpty()) {
                 unmet.add("controller " + controller.id() + " is not responding");
-            } else if (health.get().path("active").asBoolean(false)) {
+            } else if (health.get().active()) {
                 active = Optional.of(plan.http(controller));
             }
         }
@@ -54,15 +55,11 @@ final class ReadinessCheck {
     }
 
     private void addWorkers(String controller, List<String> unmet) {
-        JsonNode answer = json(controller, "/workers").orElse(null);
-        List<String> up = new ArrayList<>();
-        if (answer != null) {
-            for (JsonNode worker : answer.path("workers")) {
-                if (worker.path("status").asString("").equals("up")) {
-                    up.add(worker.path("id").asString(""));
-                }
-            }
-        }
+        List<String> up = get(controller, "/workers", AdminApi.Workers.class).stream()
+                .flatMap(all -> all.workers().stream())
+                .filter(AdminApi.Worker::up)
+                .map(AdminApi.Worker::id)
+                .toList();
         List<String> notUp = plan.nodes().stream()
                 .filter(NodePlan::isWorker)
                 .map(NodePlan::id)
@@ -74,21 +71,17 @@ final class ReadinessCheck {
     }
 
     private void addPartitions(String controller, List<String> unmet) {
-        JsonNode summary = json(controller, "/partitions")
-                .map(json -> json.path("summary"))
+        AdminApi.Summary summary = get(controller, "/partitions", AdminApi.Partitions.class)
+                .map(AdminApi.Partitions::summary)
                 .orElse(null);
-        if (summary == null || summary.path("partitions").asInt(0) == 0) {
+        if (summary == null || summary.partitions() == 0) {
             unmet.add("no partitions yet");
-        } else if (summary.path("leaderless").asInt(0) > 0) {
-            unmet.add(summary.path("leaderless").asInt(0) + " of "
-                    + summary.path("partitions").asInt(0) + " partitions have no leader");
+        } else if (summary.leaderless() > 0) {
+            unmet.add(summary.leaderless() + " of " + summary.partitions() + " partitions have no leader");
         }
     }
 
-    private Optional<JsonNode> json(String address, String target) {
-        return http.get(address, target, REQUEST_TIMEOUT) instanceof Http.Reply.Response answered
-                        && answered.isSuccess()
-                ? Optional.of(answered.json())
-                : Optional.empty();
+    private <T> Optional<T> get(String address, String target, Class<T> type) {
+        return AdminClient.parse(http.get(address, target, REQUEST_TIMEOUT), type);
     }
 }

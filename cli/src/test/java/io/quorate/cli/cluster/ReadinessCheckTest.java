@@ -16,7 +16,12 @@ import org.junit.jupiter.api.Test;
 
 class ReadinessCheckTest {
     private static final byte[] HEALTHY = """
-        {"active":true,"workers":[{"id":"w1","status":"up"}],"summary":{"partitions":1}}
+        {"status":"controller up","workers_count":1,"workers_registered":1,"id":"c1","active":true,"ready":true,
+         "workers":[{"id":"w1","address":"","status":"up","lastHeartbeatMillisAgo":0,"peer":"","zone":"","disk":"",
+                     "incarnation":1,"phi":0,"clockSkewMillis":0,"leads":1,"holds":1}],
+         "summary":{"partitions":1,"replicas":1,"writeQuorum":1,"underReplicated":0,"leaderless":0,"moving":0,
+                    "mapVersion":1},
+         "partitions":[]}
         """.getBytes(StandardCharsets.UTF_8);
 
     @Test

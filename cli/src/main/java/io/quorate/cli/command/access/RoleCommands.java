@@ -1,38 +1,52 @@
 package io.quorate.cli.command.access;
 
+import io.quorate.api.Problem;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Grant;
+import io.quorate.server.http.controller.AdminApi;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate role}: what users may do. */
+/** {@code quorate role}. */
 @Command(
         name = "role",
-        description = "Shows and changes roles, which say what users may do.",
+        description = "Manages roles, which grant permissions to users.",
         subcommands = {RoleCommands.ListRoles.class, RoleCommands.Set.class, RoleCommands.Delete.class})
 public final class RoleCommands extends CommandGroup {
-    /** Shows them. */
-    @Command(name = "list", description = "Shows the roles and what they allow.")
-    static final class ListRoles extends ClientCommand {
+    static String listed(List<String> names) {
+        return names.isEmpty() ? "-" : String.join(", ", names);
+    }
+
+    /** Fails like a request that the controller rejected, but with a message in terms of the command line. */
+    static void require(boolean valid, String message) throws RequestFailedException {
+        if (!valid) {
+            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, message);
+        }
+    }
+
+    @Command(name = "list", description = "Lists the roles and their grants.")
+    static final class ListRoles extends AdminCommand {
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            JsonNode roles = client.controller("/admin/access").path("roles");
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            Map<String, List<String>> roles = admin.access().roles();
             Table table = new Table("ROLE", "GRANTS");
-            roles.forEachEntry((name, grants) -> table.row(name, Words.in(grants)));
+            roles.forEach((name, grants) -> table.row(name, listed(grants)));
             out.print(table.toString(), roles);
         }
     }
 
-    /** Makes or changes one. */
-    @Command(name = "set", description = "Makes a role, or replaces what it allows.")
-    static final class Set extends ClientCommand {
+    @Command(name = "set", description = "Creates a role, or replaces its grants.")
+    static final class Set extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The role.")
         private String name = "";
 
@@ -40,30 +54,36 @@ public final class RoleCommands extends CommandGroup {
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "GRANT",
-                description =
-                        "read:PREFIX or write:PREFIX for keys that begin so, all without PREFIX; monitor for metrics and"
-                                + " status; admin for settings and users.")
+                description = "read:PREFIX or write:PREFIX for the keys with that prefix, or all keys if it is empty;"
+                        + " monitor for metrics and status; admin for settings and users.")
         private List<String> grants = List.of();
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            JsonNode now = client.change("PUT", "/admin/roles/" + ClusterClient.encoded(name), Map.of("grants", grants))
-                    .path("roles")
-                    .path(name);
-            out.print(name + " allows " + Words.in(now), now);
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            require(
+                    grants.size() <= AccessRules.MAX_LIST_LENGTH,
+                    "A role can have at most " + AccessRules.MAX_LIST_LENGTH + " grants.");
+            for (String grant : grants) {
+                require(
+                        Grant.parse(grant).isPresent(),
+                        "Invalid grant '" + grant + "'. Use read:PREFIX, write:PREFIX (which includes read), monitor or"
+                                + " admin. Example: quorate role set " + name + " write:app/ monitor");
+            }
+            AdminApi.Access access = admin.put("/admin/roles", name, new AdminApi.RoleUpdate(grants));
+            List<String> stored = Objects.requireNonNull(access.roles().get(name));
+            out.print(name + " allows " + listed(stored), stored);
         }
     }
 
-    /** Removes one. */
-    @Command(name = "delete", description = "Removes a role.")
-    static final class Delete extends ClientCommand {
+    @Command(name = "delete", description = "Deletes a role.")
+    static final class Delete extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The role.")
         private String name = "";
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            client.delete("/admin/roles/" + ClusterClient.encoded(name));
-            out.print(name + " is removed", Map.of("deleted", name));
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            admin.delete("/admin/roles/" + ClusterClient.encoded(name));
+            out.print("deleted role " + name, Map.of("deleted", name));
         }
     }
 }

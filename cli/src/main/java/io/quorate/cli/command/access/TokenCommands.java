@@ -1,72 +1,74 @@
 package io.quorate.cli.command.access;
 
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.CreateToken;
+import io.quorate.server.http.controller.AdminApi.CreatedToken;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate token}: what programs sign in with. */
+/** {@code quorate token}. */
 @Command(
         name = "token",
-        description = "Makes, shows and removes tokens, with which programs sign in as a user.",
+        description = "Manages the tokens with which applications authenticate as a user.",
         subcommands = {TokenCommands.Create.class, TokenCommands.ListTokens.class, TokenCommands.Delete.class})
 public final class TokenCommands extends CommandGroup {
-    /** Makes one. */
-    @Command(name = "create", description = "Makes a token and prints it, this once.")
-    static final class Create extends ClientCommand {
-        @Parameters(index = "0", paramLabel = "USER", description = "Whom it is for; it may do what the user may.")
+    @Command(name = "create", description = "Creates a token and prints it. It cannot be shown again.")
+    static final class Create extends AdminCommand {
+        @Parameters(index = "0", paramLabel = "USER", description = "The user whose permissions the token has.")
         private String user = "";
 
         @Option(
                 names = "--days",
                 paramLabel = "N",
                 defaultValue = "90",
-                description = "How long it lasts, 1 to 3650 days. Default: 90.")
+                description = "The validity period, 1 to 3650 days. Default: 90.")
         private int days;
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            JsonNode token = client.post("/admin/tokens", Map.of("user", user, "days", days));
-            out.print(token.path("token").asString(""), token);
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            RoleCommands.require(
+                    days >= 1 && days <= CreateToken.MAX_DAYS,
+                    "--days must be between 1 and " + CreateToken.MAX_DAYS + ", not " + days + ".");
+            CreatedToken token =
+                    admin.post("/admin/tokens", new CreateToken(user, Optional.of(days)), CreatedToken.class);
+            out.print(token.token(), token);
             if (!out.isJson()) {
-                out.note("It lasts " + days + " days and is not shown again. 'quorate token delete "
-                        + token.path("id").asString("") + "' ends it.");
+                out.note("The token expires in " + days
+                        + " days and cannot be shown again. Revoke it with 'quorate token delete " + token.id() + "'.");
             }
         }
     }
 
-    /** Shows them. */
-    @Command(
-            name = "list",
-            description = "Shows whose tokens there are and when they end; the tokens themselves are not kept.")
-    static final class ListTokens extends ClientCommand {
+    @Command(name = "list", description = "Lists the tokens with their users and expiry times. Secrets are not stored.")
+    static final class ListTokens extends AdminCommand {
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            JsonNode tokens = client.controller("/admin/access").path("tokens");
-            Table table = new Table("ID", "USER", "ENDS");
-            tokens.forEachEntry((id, token) -> table.row(
-                    id, token.path("user").asString(""), token.path("ends").asString("")));
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            Map<String, AdminApi.Access.Token> tokens = admin.access().tokens();
+            Table table = new Table("ID", "USER", "EXPIRES");
+            tokens.forEach((id, token) -> table.row(id, token.user(), token.ends()));
             out.print(table.toString(), tokens);
         }
     }
 
-    /** Ends one. */
-    @Command(name = "delete", description = "Ends a token.")
-    static final class Delete extends ClientCommand {
-        @Parameters(index = "0", paramLabel = "ID", description = "Its id, as 'quorate token list' shows it.")
+    @Command(name = "delete", description = "Revokes a token.")
+    static final class Delete extends AdminCommand {
+        @Parameters(index = "0", paramLabel = "ID", description = "The token's ID, from 'quorate token list'.")
         private String id = "";
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            client.delete("/admin/tokens/" + ClusterClient.encoded(id));
-            out.print("the token " + id + " has ended", Map.of("deleted", id));
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            admin.delete("/admin/tokens/" + ClusterClient.encoded(id));
+            out.print("revoked token " + id, Map.of("deleted", id));
         }
     }
 }

@@ -1,48 +1,50 @@
 package io.quorate.cli.command.access;
 
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
-import java.util.LinkedHashMap;
+import io.quorate.core.access.AccessRules;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.Access;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate user}: who may sign in. */
+/** {@code quorate user}. */
 @Command(
         name = "user",
-        description = "Shows and changes who may sign in.",
+        description = "Manages users, their passwords and their roles.",
         subcommands = {UserCommands.ListUsers.class, UserCommands.Set.class, UserCommands.Delete.class})
 public final class UserCommands extends CommandGroup {
-    /** Shows them. */
-    @Command(name = "list", description = "Shows the users and their roles.")
-    static final class ListUsers extends ClientCommand {
+    @Command(name = "list", description = "Lists the users and their roles.")
+    static final class ListUsers extends AdminCommand {
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            JsonNode users = client.controller("/admin/access").path("users");
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            Map<String, Access.User> users = admin.access().users();
             Table table = new Table("USER", "ROLES", "PASSWORD");
-            users.forEachEntry((name, user) -> table.row(
-                    name, Words.in(user.path("roles")), user.path("password").asBoolean(false) ? "yes" : "no"));
+            users.forEach(
+                    (name, user) -> table.row(name, RoleCommands.listed(user.roles()), user.password() ? "yes" : "no"));
             out.print(table.toString(), users);
         }
     }
 
-    /** Makes or changes one. */
     @Command(
             name = "set",
             description = {
-                "Makes a user, or changes the password or the roles.",
-                "A new user's password is asked for, and that of another one if no --role is given. Roles are replaced."
+                "Creates a user, or changes a user's password or roles.",
+                "Prompts for a password if the user is new or no --role is given. --role replaces all roles."
             })
-    static final class Set extends ClientCommand {
+    static final class Set extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.")
         private String name = "";
 
@@ -53,33 +55,35 @@ public final class UserCommands extends CommandGroup {
         private PasswordOption password = new PasswordOption();
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
-            Map<String, Object> user = new LinkedHashMap<>();
-            if (!roles.isEmpty()) {
-                user.put("roles", roles);
-            }
-            boolean isNew = !client.controller("/admin/access").path("users").has(name);
-            if (!password.isInteractive() || isNew || roles.isEmpty()) {
-                user.put("password", password.get(name));
-            }
-            JsonNode now = client.change("PUT", "/admin/users/" + ClusterClient.encoded(name), user)
-                    .path("users")
-                    .path(name);
-            String has = now.path("roles").isEmpty() ? "no role yet" : "the roles " + Words.in(now.path("roles"));
-            out.print(name + " has " + has, now);
+        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+            RoleCommands.require(
+                    roles.size() <= AccessRules.MAX_LIST_LENGTH,
+                    "A user can have at most " + AccessRules.MAX_LIST_LENGTH + " roles.");
+            boolean exists = admin.access().users().containsKey(name);
+            boolean rolesOnly = exists && password.isInteractive() && !roles.isEmpty();
+            AdminApi.UserUpdate update = new AdminApi.UserUpdate(
+                    roles.isEmpty() ? Optional.empty() : Optional.of(roles),
+                    rolesOnly ? Optional.empty() : Optional.of(password.get(name)));
+            Access.User user = Objects.requireNonNull(
+                    admin.put("/admin/users", name, update).users().get(name));
+            out.print(
+                    name
+                            + (user.roles().isEmpty()
+                                    ? " has no role yet"
+                                    : " has the roles " + RoleCommands.listed(user.roles())),
+                    user);
         }
     }
 
-    /** Removes one. */
-    @Command(name = "delete", description = "Removes a user, whose tokens end with that.")
-    static final class Delete extends ClientCommand {
+    @Command(name = "delete", description = "Deletes a user and revokes the user's tokens.")
+    static final class Delete extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.")
         private String name = "";
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            client.delete("/admin/users/" + ClusterClient.encoded(name));
-            out.print(name + " is removed", Map.of("deleted", name));
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            admin.delete("/admin/users/" + ClusterClient.encoded(name));
+            out.print("deleted user " + name, Map.of("deleted", name));
         }
     }
 }

@@ -1,19 +1,19 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.server.http.controller.AdminApi;
 import picocli.CommandLine.Command;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate whoami}: as whom the cluster knows who asks. */
-@Command(name = "whoami", description = "Shows as whom you are signed in, and with which roles.")
-public final class WhoAmICommand extends ClientCommand {
+/** {@code quorate whoami}. */
+@Command(name = "whoami", description = "Shows the authenticated user and the user's roles.")
+public final class WhoAmICommand extends AdminCommand {
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException {
-        JsonNode who = client.controller("/admin/whoami");
-        String user = who.path("user").asString("");
-        out.print(user.isEmpty() ? "nobody" : user + ", with the roles " + Words.in(who.path("roles")), who);
+    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        AdminApi.Identity identity = admin.get("/admin/whoami", AdminApi.Identity.class);
+        String roles = ", with the roles " + RoleCommands.listed(identity.roles());
+        out.print(identity.user().map(user -> user + roles).orElse("anonymous"), identity);
     }
 }

@@ -3,47 +3,46 @@ package io.quorate.cli.command.admin;
 import io.quorate.api.Limits;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.SettingsUpdate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate config}: the settings that belong to the cluster as a whole. */
-@Command(
-        name = "config",
-        description = "Shows the settings of the cluster as a whole.",
-        subcommands = ConfigCommand.Set.class)
-public final class ConfigCommand extends ClientCommand {
+/** {@code quorate config}. */
+@Command(name = "config", description = "Shows the cluster-wide settings.", subcommands = ConfigCommand.Set.class)
+public final class ConfigCommand extends AdminCommand {
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException {
-        print(client.controller("/admin/settings"), out);
+    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        print(admin.settings(), out);
     }
 
-    /** What was set, and what is not so everywhere yet. */
-    private static void print(JsonNode settings, Output out) {
+    private static void print(AdminApi.Settings settings, Output out) {
         out.print(
-                "PARTITIONS=" + settings.path("partitions").asInt(0) + System.lineSeparator()
-                        + "REPLICAS=" + settings.path("replicas").asInt(0) + System.lineSeparator()
-                        + "WRITE_QUORUM=" + settings.path("writeQuorum").asInt(0) + System.lineSeparator()
-                        + "SECURITY=" + settings.path("security").asString("off"),
+                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s"
+                        .formatted(
+                                settings.partitions(),
+                                settings.replicas(),
+                                settings.writeQuorum(),
+                                settings.security().orElse("off")),
                 settings);
         if (!out.isJson()) {
             SettingsRollout.describe(settings).ifPresent(out::note);
         }
     }
 
-    /** Changes one of them, and waits until it is in force wherever it can be. */
-    @Command(name = "set", description = "Changes a setting of the cluster: REPLICAS, WRITE_QUORUM or SECURITY.")
-    public static final class Set extends ClientCommand {
-        /** After this time the verb ends, and copies of much data go on by themselves. */
+    /** Changes one setting, and waits until every partition that can adopt it has done so. */
+    @Command(name = "set", description = "Changes a cluster-wide setting: REPLICAS, WRITE_QUORUM or SECURITY.")
+    public static final class Set extends AdminCommand {
+        /** After this time the command exits, and the rollout continues in the background. */
         private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
         private static final long POLL_MILLIS = 100;
@@ -55,46 +54,42 @@ public final class ConfigCommand extends ClientCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "VALUE",
-                description = "A whole number from 1 to 7; for SECURITY off, optional or required.")
+                description = "An integer from 1 to 7; for SECURITY, off, optional or required.")
         private String value = "";
 
-        @Option(names = "--plan", description = "Only says what would move, and which keys would wait.")
+        @Option(names = "--plan", description = "Only shows which replicas would move and which writes would block.")
         private boolean plan;
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+            SettingsUpdate update = update();
             if (plan) {
-                PlanText.print(plan(client), out);
+                if (update.security().isPresent()) {
+                    throw CommandFailedException.usage("--plan applies only to REPLICAS and WRITE_QUORUM.");
+                }
+                PlanText.print(admin.plan(update.replicas().isPresent() ? "replicas" : "writeQuorum", value), out);
                 return;
             }
-            JsonNode settings = client.post("/admin/settings", change());
+            AdminApi.Settings settings = admin.post("/admin/settings", update, AdminApi.Settings.class);
             long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
             while (SettingsRollout.isInProgress(settings) && System.nanoTime() < deadlineNanos) {
                 Pause.millis(POLL_MILLIS);
-                settings = client.controller("/admin/settings");
+                settings = admin.settings();
             }
             print(settings, out);
         }
 
-        private JsonNode plan(ClusterClient client) throws RequestFailedException, CommandFailedException {
-            String member = change().keySet().iterator().next();
-            if (member.equals("security")) {
-                throw CommandFailedException.usage("SECURITY moves nothing: --plan is for REPLICAS and WRITE_QUORUM.");
-            }
-            return PlanText.ask(client, member, value);
-        }
-
-        private Map<String, Object> change() throws CommandFailedException {
+        private SettingsUpdate update() throws CommandFailedException {
             return switch (name.toUpperCase(Locale.ROOT).replace('-', '_')) {
-                case "REPLICAS" -> Map.of("replicas", number());
-                case "WRITE_QUORUM" -> Map.of("writeQuorum", number());
-                case "SECURITY" -> Map.of("security", mode());
+                case "REPLICAS" -> new SettingsUpdate(Optional.of(number()), Optional.empty(), Optional.empty());
+                case "WRITE_QUORUM" -> new SettingsUpdate(Optional.empty(), Optional.of(number()), Optional.empty());
+                case "SECURITY" -> new SettingsUpdate(Optional.empty(), Optional.empty(), Optional.of(mode()));
                 case "PARTITIONS" ->
                     throw CommandFailedException.usage("PARTITIONS is fixed when a cluster is created.");
                 default ->
-                    throw CommandFailedException.usage("'" + name
-                            + "' is not a setting of the cluster: those are REPLICAS, WRITE_QUORUM and SECURITY. Others"
-                            + " are given to a process at its start.");
+                    throw CommandFailedException.usage(
+                            "'" + name
+                                    + "' is not a cluster-wide setting. Use REPLICAS, WRITE_QUORUM or SECURITY; other settings are passed to each node at startup.");
             };
         }
 
@@ -103,21 +98,20 @@ public final class ConfigCommand extends ClientCommand {
             if (MODES.contains(mode)) {
                 return mode;
             }
-            throw invalidValue(String.join(", ", MODES));
+            throw invalidValue("one of " + String.join(", ", MODES));
         }
 
         private int number() throws CommandFailedException {
-            if (value.matches("\\d{1,3}")
-                    && Integer.parseInt(value) >= 1
-                    && Integer.parseInt(value) <= Limits.MAX_REPLICAS) {
-                return Integer.parseInt(value);
+            int number = value.matches("\\d{1,3}") ? Integer.parseInt(value) : 0;
+            if (number >= 1 && number <= Limits.MAX_REPLICAS) {
+                return number;
             }
-            throw invalidValue("a whole number from 1 to " + Limits.MAX_REPLICAS);
+            throw invalidValue("an integer from 1 to " + Limits.MAX_REPLICAS);
         }
 
-        private CommandFailedException invalidValue(String form) {
+        private CommandFailedException invalidValue(String expected) {
             return CommandFailedException.usage(
-                    "'" + value + "' is not a value for " + name + ": it must be " + form + ".");
+                    "Invalid value '" + value + "' for " + name + ": it must be " + expected + ".");
         }
     }
 }

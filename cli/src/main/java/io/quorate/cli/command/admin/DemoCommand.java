@@ -2,26 +2,33 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.KeyRoute;
+import io.quorate.server.http.controller.AdminJson;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
-/** {@code quorate demo}: plays the whole story on a cluster that {@code up} runs. */
+/** {@code quorate demo}: demonstrates a failover on a cluster started by {@code quorate up}. */
 @Command(
         name = "demo",
-        description = "Walks through a failure on a running 'quorate up': a write, a worker that stops, its return.")
-public final class DemoCommand extends ClientCommand {
+        description =
+                "Demonstrates a failover on a running 'quorate up' cluster: writes a key, stops its leader, and restarts it.")
+public final class DemoCommand extends RemoteCommand {
     private static final String KEY = "demo-key";
     private static final String VALUE = "demo-value";
     private static final String NEXT_VALUE = "written while a worker is away";
@@ -31,16 +38,24 @@ public final class DemoCommand extends ClientCommand {
     private static final long POLL_MILLIS = 200;
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        try (ClusterClient client = cluster.client()) {
+            run(client, new AdminClient(client), out);
+        }
+    }
+
+    private void run(ClusterClient client, AdminClient admin, Output out)
+            throws RequestFailedException, CommandFailedException {
         ClusterControl cluster = new ClusterControl(directory());
-        Steps steps = new Steps(client, out);
+        Steps steps = new Steps(client, admin, out);
         steps.showHealth();
-        JsonNode map = steps.showMapping();
+        KeyRoute map = steps.showMapping();
         steps.write(3, VALUE);
         steps.readFromEveryReplica(4, map, VALUE);
-        String victim = map.path("primaryId").asString("");
-        int workers = client.controller("/health").path("workers_count").asInt(0);
-        out.event("stop", "5. Stop " + victim + ", which leads the key");
+        String victim = map.primaryId().orElseThrow();
+        int workers = admin.health().workersUp();
+        out.event("stop", "5. Stop " + victim + ", the leader of the key's partition");
         out.event("stopped", "   " + cluster.stop(victim));
         boolean completed = false;
         try {
@@ -56,45 +71,43 @@ public final class DemoCommand extends ClientCommand {
         out.event("start", "8. Start " + victim + " again");
         out.event("started", "   " + cluster.start(victim));
         steps.awaitUp(victim);
-        steps.readFromEveryReplica(9, client.controller("/map?key=" + KEY), NEXT_VALUE);
-        out.event("done", "That was it: nothing was lost, and nobody had to do anything.");
+        steps.readFromEveryReplica(9, admin.route(KEY), NEXT_VALUE);
+        out.event("done", "Done: no write was lost, and the failover needed no operator.");
     }
 
-    /** The steps, each of which says what it does and shows what came of it. */
-    private record Steps(ClusterClient client, Output out) {
+    /** The steps of the demo. Each prints its title and its result. */
+    private record Steps(ClusterClient client, AdminClient admin, Output out) {
         void showHealth() throws RequestFailedException {
-            show("1. Health of the cluster", "health", client.controller("/health"));
+            show("1. Health of the cluster", "health", admin.health());
         }
 
-        JsonNode showMapping() throws RequestFailedException, CommandFailedException {
-            JsonNode map = client.controller("/map?key=" + KEY);
-            show("2. Who keeps '" + KEY + "'", "map", map);
-            if (map.path("primaryId").asString("").isEmpty()) {
-                throw new CommandFailedException("Nobody leads the key's partition yet: try again in a moment.");
+        KeyRoute showMapping() throws RequestFailedException, CommandFailedException {
+            KeyRoute map = admin.route(KEY);
+            show("2. Replicas of '" + KEY + "'", "map", map);
+            if (map.primaryId().isEmpty()) {
+                throw new CommandFailedException("The key's partition has no leader yet. Try again.");
             }
             return map;
         }
 
         void write(int step, String value) throws RequestFailedException {
-            JsonNode answer = client.worker(
-                            client.workersFor(KEY),
-                            new Http.Request("PUT", "/kv/" + KEY, Optional.of(ClusterClient.valueBody(value))))
+            JsonNode response = client.worker(
+                            holders(admin.route(KEY)),
+                            new Http.Request("PUT", "/kv/" + KEY, Optional.of(AdminJson.write(Map.of("value", value)))))
                     .json();
-            show(step + ". Write '" + value + "'", "write", answer);
+            show(step + ". Write '" + value + "'", "write", response);
         }
 
-        private void show(String title, String event, JsonNode what) {
-            out.print(title + System.lineSeparator() + "   " + what, Map.of("event", event, "answer", what));
+        private void show(String title, String event, Object response) {
+            out.print(
+                    title + System.lineSeparator() + "   " + AdminJson.write(response),
+                    Map.of("event", event, "answer", response));
         }
 
-        /** A follower has it on disk before it is acknowledged, and applies it a moment later. */
-        void readFromEveryReplica(int step, JsonNode map, String value) throws RequestFailedException {
-            LinkedHashSet<String> holders = new LinkedHashSet<>();
-            holders.add(map.path("primary").asString(""));
-            map.path("replicas").forEach(replica -> holders.add(replica.asString("")));
-            holders.remove("");
+        /** Polls, because a follower applies a write shortly after it is acknowledged. */
+        void readFromEveryReplica(int step, KeyRoute map, String value) throws RequestFailedException {
             List<String> lines = new ArrayList<>();
-            for (String holder : holders) {
+            for (String holder : holders(map)) {
                 String read = readLocal(holder);
                 long deadlineNanos = System.nanoTime() + REPLICATION_TIMEOUT.toNanos();
                 while (!read.equals(value) && System.nanoTime() < deadlineNanos) {
@@ -113,14 +126,20 @@ public final class DemoCommand extends ClientCommand {
                             lines.stream().map(String::strip).toList()));
         }
 
+        /** Returns the addresses of the key's replicas, the leader's first. */
+        private static List<String> holders(KeyRoute route) {
+            return Stream.concat(route.primary().stream(), route.replicas().stream())
+                    .toList();
+        }
+
         private String readLocal(String worker) {
             try {
-                Http.Reply.Response answer = client.worker(
+                Http.Reply.Response response = client.worker(
                         List.of(worker),
                         new Http.Request("GET", "/kv/" + KEY + "?consistency=local", Optional.empty()));
-                return answer.json().path("value").asString("");
-            } catch (RequestFailedException refused) {
-                return "(" + refused.getMessage() + ")";
+                return response.json().path("value").asString("");
+            } catch (RequestFailedException failed) {
+                return "(" + failed.getMessage() + ")";
             }
         }
 
@@ -137,7 +156,7 @@ public final class DemoCommand extends ClientCommand {
             long deadlineNanos = System.nanoTime() + limit.toNanos();
             while (!statusOf(worker).equals(status)) {
                 if (System.nanoTime() > deadlineNanos) {
-                    out.event("late", "   " + worker + " is still " + statusOf(worker) + "; going on");
+                    out.event("late", "   " + worker + " is still " + statusOf(worker) + "; continuing");
                     return;
                 }
                 Pause.millis(POLL_MILLIS);
@@ -146,22 +165,20 @@ public final class DemoCommand extends ClientCommand {
         }
 
         private String statusOf(String worker) throws RequestFailedException {
-            for (JsonNode row : client.controller("/workers").path("workers")) {
-                if (row.path("id").asString("").equals(worker)) {
-                    return row.path("status").asString("");
-                }
-            }
-            return "not registered";
+            return admin.workers().stream()
+                    .filter(row -> row.id().equals(worker))
+                    .map(AdminApi.Worker::status)
+                    .findFirst()
+                    .orElse("not registered");
         }
 
-        /** With as many workers as replicas there is no spare one that could take a replica. */
+        /** Re-replication needs more workers than replicas. */
         void watchRepair(int workers) throws RequestFailedException {
-            JsonNode summary = client.controller("/partitions").path("summary");
-            if (workers <= summary.path("replicas").asInt(0)) {
-                out.event("no-spare", "   No worker is spare, so the replicas stay two until it is back.");
+            if (workers <= admin.partitions().summary().replicas()) {
+                out.event("no-spare", "   There is no replacement worker, so a replica is missing until it returns.");
                 return;
             }
-            new RepairProgress(client, out).watch(REPAIR_TIMEOUT);
+            new RepairProgress(admin, out).watch(REPAIR_TIMEOUT);
         }
     }
 }

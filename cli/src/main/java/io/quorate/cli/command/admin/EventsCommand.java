@@ -1,26 +1,19 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.server.http.controller.AdminApi;
 import picocli.CommandLine.Command;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate events}: what the active controller noticed and decided lately. */
-@Command(name = "events", description = "Shows who was suspected, elected or replaced lately, when and why.")
-public final class EventsCommand extends ClientCommand {
+/** {@code quorate events}. */
+@Command(name = "events", description = "Shows recent failures, elections and replica moves, with their causes.")
+public final class EventsCommand extends AdminCommand {
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException {
-        for (JsonNode event : client.controller("/ui/api/events").path("events")) {
-            String why = event.path("why").asString("");
-            out.print(
-                    "%s  %s%s"
-                            .formatted(
-                                    event.path("time").asString(""),
-                                    event.path("what").asString(""),
-                                    why.isEmpty() ? "" : ": " + why),
-                    event);
+    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        for (AdminApi.Event event : admin.events()) {
+            out.print(event.time() + "  " + event.what() + (event.why().isEmpty() ? "" : ": " + event.why()), event);
         }
     }
 }

@@ -1,17 +1,18 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.core.port.AdminRequest;
+import io.quorate.server.http.controller.AdminApi;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate forget}: workers that are gone for good leave the cluster. */
-@Command(name = "forget", description = "Removes workers that are gone for good.")
-public final class ForgetCommand extends ClientCommand {
+/** {@code quorate forget}. */
+@Command(name = "forget", description = "Removes permanently lost workers from the cluster.")
+public final class ForgetCommand extends AdminCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "ID",
@@ -19,7 +20,9 @@ public final class ForgetCommand extends ClientCommand {
     private List<String> workers = List.of();
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException {
-        out.print("forgotten: " + String.join(", ", workers), client.post("/admin/forget", Map.of("workers", workers)));
+    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        AdminApi.Forgotten response =
+                admin.post("/admin/forget", new AdminRequest.Forget(workers), AdminApi.Forgotten.class);
+        out.print("forgotten: " + String.join(", ", workers), response);
     }
 }

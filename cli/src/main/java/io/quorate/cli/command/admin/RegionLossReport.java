@@ -1,30 +1,32 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.core.cluster.Zones;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.Plan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
-/** What the loss of each region would cost. */
+/** The lines of {@code quorate status} that predict the effect of losing each region. */
 final class RegionLossReport {
     private RegionLossReport() {}
 
-    /** By region; none unless there are several. */
-    static Map<String, JsonNode> plans(ClusterClient client, JsonNode workers) {
-        List<String> regions = workers.valueStream()
-                .map(worker -> Zones.region(worker.path("zone").asString("")))
+    /** Returns a plan for each region; empty unless there are several regions. */
+    static Map<String, Plan> plans(AdminClient admin, List<AdminApi.Worker> workers) {
+        List<String> regions = workers.stream()
+                .map(worker -> Zones.region(worker.zone()))
                 .filter(region -> !region.isEmpty())
                 .distinct()
                 .toList();
-        Map<String, JsonNode> plans = new TreeMap<>();
+        Map<String, Plan> plans = new TreeMap<>();
         try {
             for (String region : regions.size() > 1 ? regions : List.<String>of()) {
-                plans.put(region, PlanText.ask(client, "lostZone", region));
+                plans.put(region, admin.plan("lostZone", region));
             }
         } catch (RequestFailedException olderRelease) {
             plans.clear();
@@ -32,30 +34,30 @@ final class RegionLossReport {
         return plans;
     }
 
-    static String text(Map<String, JsonNode> plans) {
-        StringBuilder text = new StringBuilder();
-        plans.forEach((region, plan) -> text.append("%nif region %s is lost: %s".formatted(region, cost(plan))));
-        return plans.isEmpty()
-                ? ""
-                : text + "%nif most controllers are lost with it, no leader or replica is replaced".formatted();
+    static List<String> lines(Map<String, Plan> plans) {
+        List<String> lines = new ArrayList<>();
+        plans.forEach((region, plan) -> lines.add("if region " + region + " is lost: " + impact(plan)));
+        if (!plans.isEmpty()) {
+            lines.add("if a majority of the controllers is lost with it, there is no failover or re-replication");
+        }
+        return lines;
     }
 
-    private static String cost(JsonNode plan) {
+    private static String impact(Plan plan) {
         return Stream.of(
-                        waiting(plan, "wait-for-copy", "a replica is copied"),
-                        waiting(plan, "wait-for-workers", "it returns or other workers take its place"),
-                        waiting(plan, "wait-for-return", "it returns, or a salvage gives up their last writes"))
+                        blocked(plan, "wait-for-copy", "a replica is copied"),
+                        blocked(plan, "wait-for-workers", "it returns or other workers replace it"),
+                        blocked(plan, "wait-for-return", "it returns, or a salvage discards their last writes"))
                 .flatMap(Optional::stream)
                 .reduce((some, next) -> some + "; " + next)
-                .orElse("all partitions go on, and no write is lost");
+                .orElse("all partitions stay available, and no write is lost");
     }
 
-    private static Optional<String> waiting(JsonNode plan, String writes, String until) {
-        long count = plan.path("steps")
-                .valueStream()
-                .filter(step -> step.path("writes").asString("").equals(writes))
+    private static Optional<String> blocked(Plan plan, String writes, String until) {
+        long count = plan.steps().stream()
+                .filter(step -> step.writes().equals(writes))
                 .count();
-        return Optional.of(count + " of " + plan.path("partitions") + " partitions wait until " + until)
+        return Optional.of(count + " of " + plan.partitions() + " partitions wait until " + until)
                 .filter(_ -> count > 0);
     }
 }

@@ -1,29 +1,29 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.Pause;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
 import java.time.Duration;
 import java.util.Map;
 
-/** A bar that grows while partitions get their replicas back; plain lines where no terminal shows it. */
+/** Shows the progress of re-replication: a bar on a terminal, and plain lines elsewhere. */
 final class RepairProgress {
     private static final int WIDTH = 32;
     private static final long POLL_MILLIS = 200;
 
-    private final ClusterClient client;
+    private final AdminClient admin;
     private final Output out;
     private int worst;
     private int last = -1;
 
-    RepairProgress(ClusterClient client, Output out) {
-        this.client = client;
+    RepairProgress(AdminClient admin, Output out) {
+        this.admin = admin;
         this.out = out;
     }
 
-    /** Watches until no partition lacks a replica, or the limit has passed. */
+    /** Returns once no partition is under-replicated, or on timeout. */
     void watch(Duration limit) throws RequestFailedException {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         int remaining = underReplicated();
@@ -39,15 +39,13 @@ final class RepairProgress {
         out.event(
                 remaining == 0 ? "healed" : "late",
                 remaining == 0
-                        ? "   Every partition has all its replicas again."
-                        : "   " + remaining + " partitions still lack a replica after " + limit.toSeconds() + " s.");
+                        ? "   All partitions are fully replicated again."
+                        : "   " + remaining + " partitions are still under-replicated after " + limit.toSeconds()
+                                + " s.");
     }
 
     private int underReplicated() throws RequestFailedException {
-        return client.controller("/partitions")
-                .path("summary")
-                .path("underReplicated")
-                .asInt(0);
+        return admin.partitions().summary().underReplicated();
     }
 
     private void show(int remaining) {

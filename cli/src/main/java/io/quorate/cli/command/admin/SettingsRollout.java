@@ -1,40 +1,32 @@
 package io.quorate.cli.command.admin;
 
+import io.quorate.server.http.controller.AdminApi.Rollout;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
-/** What a controller says of settings that not every partition has yet; one of the first release says nothing of it. */
+/** Describes settings that some partitions have not adopted yet. A 0.1.0 controller does not report them. */
 final class SettingsRollout {
     private SettingsRollout() {}
 
-    /** Whether partitions are taking them over at present. */
-    static boolean isInProgress(JsonNode settings) {
-        return settings.path("behind").asInt(0) > 0
-                && settings.path("waitsFor").asString("").isEmpty();
+    /** Whether partitions are behind and nothing blocks them. */
+    static boolean isInProgress(Rollout rollout) {
+        return rollout.behind().orElse(0) > 0 && rollout.waitsFor().orElse("").isEmpty();
     }
 
-    /** What is in force instead, and what is waited for; empty when every partition has what was set. */
-    static Optional<String> describe(JsonNode settings) {
-        int behind = settings.path("behind").asInt(0);
+    /** Returns the old settings still in use, and what blocks the rollout; empty if it is complete. */
+    static Optional<String> describe(Rollout rollout) {
+        int behind = rollout.behind().orElse(0);
         if (behind == 0) {
             return Optional.empty();
         }
-        String others = settings.path("inForce").values().stream()
-                .filter(each -> !isSet(settings, each))
-                .map(each -> each.path("partitions").asInt(0) + " partitions have REPLICAS="
-                        + each.path("replicas").asInt(0) + " WRITE_QUORUM="
-                        + each.path("writeQuorum").asInt(0))
+        String old = rollout.inForce().orElse(List.of()).stream()
+                .filter(each -> each.replicas() != rollout.replicas() || each.writeQuorum() != rollout.writeQuorum())
+                .map(each -> each.partitions() + " partitions have REPLICAS=" + each.replicas() + " WRITE_QUORUM="
+                        + each.writeQuorum())
                 .collect(Collectors.joining(", "));
-        String waitsFor = settings.path("waitsFor").asString("");
-        return Optional.of("Not everywhere yet: " + (others.isEmpty() ? behind + " partitions elect leaders" : others)
-                + (waitsFor.isEmpty() ? "; they follow one after the other." : "; this waits for " + waitsFor + "."));
-    }
-
-    private static boolean isSet(JsonNode settings, JsonNode inForce) {
-        return List.of("replicas", "writeQuorum").stream()
-                .allMatch(name ->
-                        settings.path(name).asInt(0) == inForce.path(name).asInt(-1));
+        String waitsFor = rollout.waitsFor().orElse("");
+        return Optional.of("Rollout incomplete: " + (old.isEmpty() ? behind + " partitions are electing leaders" : old)
+                + (waitsFor.isEmpty() ? "; they are being updated." : "; waiting for " + waitsFor + "."));
     }
 }

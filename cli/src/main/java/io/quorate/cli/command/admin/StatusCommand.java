@@ -1,54 +1,66 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
-import io.quorate.cli.command.ClientCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.server.http.controller.AdminApi;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
 
-/** {@code quorate status}: how the cluster stands. */
-@Command(name = "status", description = "Shows the state of the cluster.")
-public final class StatusCommand extends ClientCommand {
+/** {@code quorate status}. */
+@Command(name = "status", description = "Shows the health of the cluster.")
+public final class StatusCommand extends AdminCommand {
     private static final long REFRESH_MILLIS = 1_000;
     private static final String CLEAR = "\u001b[H\u001b[2J";
 
-    @Option(names = "--watch", description = "Shows it again whenever it changes, until Ctrl-C.")
+    @Option(names = "--watch", description = "Refreshes the output whenever it changes, until Ctrl-C.")
     private boolean watch;
 
+    /** The JSON output of the command. The component names are public. */
+    record Report(
+            AdminApi.Health health,
+            List<AdminApi.Worker> workers,
+            AdminApi.Summary partitions,
+            Optional<AdminApi.BackupStatus> backup,
+            Map<String, AdminApi.Plan> lostRegions,
+            List<UnhealthyPartitions> unhealthy,
+            String security,
+            List<String> clocks) {}
+
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws RequestFailedException {
         if (watch) {
-            watch(client, out);
+            watch(admin, out);
         } else {
-            Report status = status(client);
+            Report status = status(admin);
             out.print(text(status), status);
         }
     }
 
-    private static void watch(ClusterClient client, Output out) {
+    private static void watch(AdminClient admin, Output out) {
         String last = "";
         while (!Thread.currentThread().isInterrupted() && !out.isClosed()) {
             String text;
             Object json;
             try {
-                Report status = status(client);
+                Report status = status(admin);
                 text = text(status);
                 json = status;
-            } catch (RequestFailedException refused) {
-                text = String.valueOf(refused.getMessage());
-                json = refused.json();
+            } catch (RequestFailedException failed) {
+                text = String.valueOf(failed.getMessage());
+                json = failed.json();
             }
             if (!text.equals(last)) {
                 out.print((Terminal.isStdout() ? CLEAR : "") + text + System.lineSeparator(), json);
@@ -58,166 +70,145 @@ public final class StatusCommand extends ClientCommand {
         }
     }
 
-    /** What the controller says, with the names that programs see. */
-    record Report(
-            JsonNode health,
-            JsonNode workers,
-            JsonNode partitions,
-            JsonNode backup,
-            Map<String, JsonNode> lostRegions,
-            List<UnhealthyPartitions> unhealthy,
-            String security,
-            List<String> clocks) {}
-
-    static Report status(ClusterClient client) throws RequestFailedException {
-        JsonNode health = client.controller("/health");
-        JsonNode workers = client.controller("/workers").path("workers");
-        JsonNode partitions = client.controller("/partitions");
+    static Report status(AdminClient admin) throws RequestFailedException {
+        AdminApi.Health health = admin.health();
+        List<AdminApi.Worker> workers = admin.workers();
+        AdminApi.Partitions partitions = admin.partitions();
         return new Report(
                 health,
                 workers,
-                partitions.path("summary"),
-                backup(client),
-                RegionLossReport.plans(client, workers),
-                UnhealthyPartitions.group(partitions.path("partitions")),
-                client.controller("/admin/settings").path("security").asString("off"),
-                ClockWarnings.of(client, workers));
+                partitions.summary(),
+                optional(admin::backup),
+                RegionLossReport.plans(admin, workers),
+                UnhealthyPartitions.group(partitions.partitions()),
+                admin.settings().security().orElse("off"),
+                ClockWarnings.of(workers, optional(admin::events).orElse(List.of()), Instant.now()));
     }
 
-    /** Older releases know of no backups. */
-    private static JsonNode backup(ClusterClient client) {
+    /** A 0.1.0 controller has no backups or events, and the rest of the status is useful without them. */
+    private static <T> Optional<T> optional(AdminClient.Call<T> call) {
         try {
-            return client.controller("/admin/backup");
-        } catch (RequestFailedException untold) {
-            return NullNode.getInstance();
+            return Optional.of(call.run());
+        } catch (RequestFailedException unavailable) {
+            return Optional.empty();
         }
     }
 
     static String text(Report status) {
-        JsonNode health = status.health();
-        Table table = new Table("WORKER", "ADDRESS", "STATUS", "LEADS", "HOLDS", "ZONE", "RELEASE");
-        for (JsonNode worker : status.workers()) {
-            table.row(
-                    worker.path("id").asString(""),
-                    worker.path("address").asString(""),
-                    worker.path("status").asString("") + (worker.path("diskLow").asBoolean(false) ? ", disk full" : ""),
-                    worker.path("leads").asInt(0),
-                    worker.path("holds").asInt(0),
-                    worker.path("zone").asString(""),
-                    release(worker));
-        }
-        return String.join(
-                System.lineSeparator(),
-                "cluster " + health.path("cluster").asString("not created yet") + ", active controller "
-                        + health.path("id").asString("none"),
-                health.path("workers_count").asInt(0) + " of "
-                        + health.path("workers_registered").asInt(0) + " workers up",
-                partitions(status.partitions())
-                        + UnhealthyPartitions.text(status.unhealthy())
-                        + appended(status.clocks()),
-                releases(status)
-                        + security(status)
-                        + open(health)
-                        + maintenance(status.partitions(), status.backup())
-                        + RegionLossReport.text(status.lostRegions()),
-                "",
-                table.toString());
-    }
-
-    private static String maintenance(JsonNode summary, JsonNode backup) {
-        List<String> lines = new ArrayList<>(SalvageCommand.statusLines(summary));
-        PlanText.texts(summary.path("draining"))
-                .forEach(id -> lines.add(id + " is being drained: 'quorate drain " + id + "' shows how far it is"));
-        PlanText.texts(summary.path("drained"))
-                .forEach(id -> lines.add(
-                        id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'"));
-        if (!backup.isNull()) {
-            lines.add(BackupText.of(backup));
-        }
-        return appended(lines);
-    }
-
-    private static String appended(List<String> lines) {
-        return lines.stream().map(line -> System.lineSeparator() + line).collect(Collectors.joining());
-    }
-
-    private static String security(Report status) {
-        boolean tls = status.health().path("certified").asBoolean(false);
-        return switch (status.security()) {
-            case "required" ->
-                "%nsecurity is on: every client must authenticate%s".formatted(tls ? " and use TLS" : "");
-            case "optional" ->
-                "%nsecurity is optional: a client that does not authenticate may do everything".formatted();
-            default -> "";
-        };
-    }
-
-    private static String open(JsonNode health) {
-        return health.path("open").asBoolean(false)
-                ? System.lineSeparator()
-                        + "open: nobody has to sign in, and whoever reaches the cluster can read and change"
-                        + " everything; docs/security.md has what to do"
-                : "";
-    }
-
-    /** What the controllers run, and who keeps the cluster from using what is new. */
-    private static String releases(Report status) {
-        int level = status.health().path("clusterLevel").asInt(0);
-        List<JsonNode> processes = new ArrayList<>();
-        status.health().path("controllers").forEach(processes::add);
+        AdminApi.Health health = status.health();
         List<String> lines = new ArrayList<>();
-        lines.add(processes.stream().map(StatusCommand::named).collect(Collectors.joining(", ", "controllers: ", "")));
-        processes.stream()
-                .filter(StatusCommand::isUnreachable)
-                .map(controller -> controller.path("id").asString(""))
-                .forEach(id -> lines.add("controller " + id + " does not answer: start it, or if it is lost for good,"
-                        + " run 'quorate controller replace " + id + " URL'"));
-        status.workers().forEach(processes::add);
-        List<JsonNode> behind = processes.stream()
-                .filter(process -> process.path("level").asInt(0) <= level)
-                .toList();
-        if (!behind.isEmpty() && behind.size() < processes.size()) {
-            String names = behind.stream().map(StatusCommand::named).collect(Collectors.joining(", "));
-            lines.add(
-                    behind.stream().allMatch(StatusCommand::isUnreachable)
-                            ? "the cluster stays at feature level " + level + " until these nodes answer or are removed"
-                                    + " ('quorate controller remove ID', 'quorate forget ID'): " + names
-                            : "an upgrade is under way: the cluster stays at level " + level
-                                    + " until these are upgraded, or forgotten: " + names);
-        }
+        lines.add("cluster " + health.cluster().orElse("not created yet") + ", active controller " + health.id());
+        lines.add(health.workersUp() + " of " + health.workersRegistered() + " workers up");
+        lines.add(partitions(status.partitions()));
+        SettingsRollout.describe(status.partitions()).ifPresent(lines::add);
+        lines.addAll(UnhealthyPartitions.lines(status.unhealthy()));
+        lines.addAll(status.clocks());
+        lines.addAll(releases(status));
+        lines.addAll(security(status));
+        lines.addAll(maintenance(status.partitions()));
+        status.backup().map(BackupText::of).ifPresent(lines::add);
+        lines.addAll(RegionLossReport.lines(status.lostRegions()));
+        lines.add("");
+        lines.add(workers(status.workers()));
         return String.join(System.lineSeparator(), lines);
     }
 
-    private static boolean isUnreachable(JsonNode process) {
-        return process.path("version").asString("").isEmpty();
-    }
-
-    private static String named(JsonNode process) {
-        return process.path("id").asString("") + " (" + (isUnreachable(process) ? "no answer" : release(process)) + ")";
-    }
-
-    private static String release(JsonNode process) {
-        String version = process.path("version").asString("");
-        return (version.isEmpty() ? "unknown" : version) + ", level "
-                + process.path("level").asInt(0);
-    }
-
-    private static String partitions(JsonNode summary) {
-        int underReplicated = summary.path("underReplicated").asInt(0);
-        int leaderless = summary.path("leaderless").asInt(0);
-        int moving = summary.path("moving").asInt(0);
-        String all = summary.path("partitions").asInt(0) + " partitions, "
-                + summary.path("replicas").asInt(0) + " replicas, write quorum "
-                + summary.path("writeQuorum").asInt(0);
-        if (summary.path("partitions").asInt(0) == 0) {
-            return "no partitions yet: the cluster begins once enough workers have joined";
+    private static String partitions(AdminApi.Summary summary) {
+        if (summary.partitions() == 0) {
+            return "no partitions yet: they are created once enough workers have joined";
         }
-        String condition = underReplicated + leaderless + moving == 0
+        String condition = summary.healthy()
                 ? "all healthy"
-                : underReplicated + " under-replicated, " + leaderless + " without a leader, " + moving + " moving";
-        return all + ": " + condition
-                + SettingsRollout.describe(summary)
-                        .map(line -> System.lineSeparator() + line)
-                        .orElse("");
+                : summary.underReplicated() + " under-replicated, " + summary.leaderless() + " without a leader, "
+                        + summary.moving() + " moving";
+        return summary.partitions() + " partitions, " + summary.replicas() + " replicas, write quorum "
+                + summary.writeQuorum() + ": " + condition;
+    }
+
+    /** Returns the controllers' releases, and the nodes that block the next feature level. */
+    private static List<String> releases(Report status) {
+        int level = status.health().clusterLevel().orElse(FeatureLevel.FIRST);
+        List<AdminApi.Node> nodes =
+                new ArrayList<>(status.health().controllers().orElse(List.of()));
+        List<String> lines = new ArrayList<>(List.of("controllers: " + describe(nodes)));
+        for (AdminApi.Node controller : nodes) {
+            if (isUnreachable(controller)) {
+                lines.add("controller " + controller.id()
+                        + " is not responding: start it or, if it is permanently lost, run 'quorate controller replace "
+                        + controller.id() + " URL'");
+            }
+        }
+        nodes.addAll(status.workers());
+        List<AdminApi.Node> behind = nodes.stream()
+                .filter(node -> node.level().orElse(FeatureLevel.FIRST) <= level)
+                .toList();
+        if (!behind.isEmpty() && behind.size() < nodes.size()) {
+            lines.add(
+                    behind.stream().allMatch(StatusCommand::isUnreachable)
+                            ? "the cluster stays at feature level " + level
+                                    + " until these nodes respond or are removed ('quorate controller remove ID', 'quorate forget ID'): "
+                                    + describe(behind)
+                            : "a rolling upgrade is in progress: the cluster stays at feature level " + level
+                                    + " until these nodes are upgraded or removed: " + describe(behind));
+        }
+        return lines;
+    }
+
+    private static List<String> security(Report status) {
+        List<String> lines = new ArrayList<>();
+        if (status.security().equals("required")) {
+            lines.add("security is on: every client must authenticate"
+                    + (status.health().certified().orElse(false) ? " and use TLS" : ""));
+        } else if (status.security().equals("optional")) {
+            lines.add("security is optional: unauthenticated clients have full access");
+        }
+        if (status.health().open().orElse(false)) {
+            lines.add(
+                    "open: authentication is not required, so any host that reaches the cluster has full access; see docs/security.md");
+        }
+        return lines;
+    }
+
+    private static List<String> maintenance(AdminApi.Summary summary) {
+        List<String> lines = new ArrayList<>(SalvageCommand.statusLines(summary));
+        summary.warnings().ifPresent(lines::addAll);
+        for (String id : summary.draining().orElse(List.of())) {
+            lines.add(id + " is being drained: 'quorate drain " + id + "' shows the progress");
+        }
+        for (String id : summary.drained().orElse(List.of())) {
+            lines.add(id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'");
+        }
+        return lines;
+    }
+
+    private static String workers(List<AdminApi.Worker> workers) {
+        Table table = new Table("WORKER", "ADDRESS", "STATUS", "LEADS", "HOLDS", "ZONE", "RELEASE");
+        for (AdminApi.Worker worker : workers) {
+            String state = worker.status() + (worker.diskLow().orElse(false) ? ", disk full" : "");
+            table.row(
+                    worker.id(),
+                    worker.address(),
+                    state,
+                    worker.leads(),
+                    worker.holds(),
+                    worker.zone(),
+                    release(worker));
+        }
+        return table.toString();
+    }
+
+    static boolean isUnreachable(AdminApi.Node node) {
+        return node.version().orElse("").isEmpty();
+    }
+
+    private static String describe(List<AdminApi.Node> nodes) {
+        return nodes.stream()
+                .map(node -> node.id() + " (" + (isUnreachable(node) ? "unreachable" : release(node)) + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String release(AdminApi.Node node) {
+        return node.version().filter(version -> !version.isEmpty()).orElse("unknown") + ", level "
+                + node.level().orElse(FeatureLevel.FIRST);
     }
 }

@@ -1,74 +1,69 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.command.admin.StatusCommand.Report;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.server.http.controller.AdminApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
-/** {@code quorate upgrade --check}: what would hold an upgrade back, before the first process is replaced. */
-@Command(name = "upgrade", description = "Says whether processes can be replaced one by one without a pause.")
-public final class UpgradeCommand extends ClientCommand {
-    @Option(names = "--check", description = "Looks at the cluster, and changes nothing.")
+/** {@code quorate upgrade --check}. */
+@Command(name = "upgrade", description = "Checks whether a rolling upgrade is possible without downtime.")
+public final class UpgradeCommand extends AdminCommand {
+    @Option(names = "--check", description = "Inspects the cluster without changing it. Required.")
     private boolean check;
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
         if (!check) {
-            throw CommandFailedException.usage("Say --check. To upgrade, replace the processes one by one.");
+            throw CommandFailedException.usage(
+                    "--check is required. To upgrade, restart the nodes on the new release one at a time.");
         }
-        Report status = StatusCommand.status(client);
+        StatusCommand.Report status = StatusCommand.status(admin);
         List<String> blockers = blockers(status);
         if (!blockers.isEmpty()) {
-            throw new CommandFailedException("Not yet: " + String.join("; ", blockers) + ".");
+            throw new CommandFailedException("Not ready for an upgrade: " + String.join("; ", blockers) + ".");
         }
-        String rollback = rollbackAdvice(status.health().path("clusterLevel").asInt(0), FeatureLevel.CURRENT);
-        out.print("Nothing holds an upgrade back. " + rollback, Map.of("ready", true, "detail", rollback));
+        String rollback =
+                rollbackAdvice(status.health().clusterLevel().orElse(FeatureLevel.FIRST), FeatureLevel.CURRENT);
+        out.print("Ready for a rolling upgrade. " + rollback, Map.of("ready", true, "detail", rollback));
     }
 
-    /** What has to be put right first. */
-    static List<String> blockers(Report status) {
+    static List<String> blockers(StatusCommand.Report status) {
         List<String> found = new ArrayList<>();
-        for (JsonNode controller : status.health().path("controllers")) {
-            if (controller.path("version").asString("").isEmpty()) {
-                found.add("controller " + controller.path("id").asString("") + " does not answer: start it");
+        for (AdminApi.Node controller : status.health().controllers().orElse(List.of())) {
+            if (StatusCommand.isUnreachable(controller)) {
+                found.add("controller " + controller.id() + " is not responding: start it");
             }
         }
-        for (JsonNode worker : status.workers()) {
-            String state = worker.path("status").asString("");
-            if (!state.equals("up")) {
-                found.add("worker " + worker.path("id").asString("") + " is " + state
-                        + (state.equals("down") ? ": start it, or forget it" : ": wait"));
+        for (AdminApi.Worker worker : status.workers()) {
+            if (!worker.up()) {
+                found.add("worker " + worker.id() + " is " + worker.status()
+                        + (worker.status().equals("down") ? ": start it, or forget it" : ": wait"));
             }
         }
-        JsonNode partitions = status.partitions();
-        int unhealthy = partitions.path("underReplicated").asInt(0)
-                + partitions.path("leaderless").asInt(0)
-                + partitions.path("moving").asInt(0);
-        if (unhealthy > 0) {
-            found.add("some partitions are not healthy: wait until 'quorate status' says that all are");
+        AdminApi.Summary summary = status.partitions();
+        if (!summary.healthy()) {
+            found.add("some partitions are unhealthy: wait until 'quorate status' shows all healthy");
         }
-        int replicas = partitions.path("replicas").asInt(0);
-        if (replicas == partitions.path("writeQuorum").asInt(0)) {
-            found.add("each write needs all " + replicas + " replicas, so writes would wait for each restart: lower"
-                    + " write-quorum, or take that");
+        if (summary.replicas() == summary.writeQuorum()) {
+            found.add(
+                    "each write needs all " + summary.replicas()
+                            + " replicas, so writes would block during each restart: lower write-quorum, or accept the downtime");
         }
         return found;
     }
 
-    /** Up to when older processes can come back. */
-    static String rollbackAdvice(int cluster, int release) {
-        return cluster < release
-                ? "The cluster is at level " + cluster + ", this release at " + release
-                        + ": you can go back until the last process is replaced."
-                : "The cluster is at the level of this release, " + release + ": older ones are refused.";
+    static String rollbackAdvice(int clusterLevel, int releaseLevel) {
+        return clusterLevel < releaseLevel
+                ? "The cluster is at feature level " + clusterLevel + " and this release supports " + releaseLevel
+                        + ": you can roll back until the last node is upgraded."
+                : "The cluster is at this release's feature level, " + releaseLevel + ": older releases are rejected.";
     }
 }

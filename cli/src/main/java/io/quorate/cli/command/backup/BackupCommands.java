@@ -2,22 +2,21 @@ package io.quorate.cli.command.backup;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
-import io.quorate.cli.command.ClientCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.server.config.SettingType;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.BackupStatus;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** {@code quorate backup} and its subcommands that need a running cluster. */
 @Command(
@@ -53,7 +52,7 @@ public final class BackupCommands extends CommandGroup {
                 "Starts continuous backup and waits for the first full backup.",
                 "Running it again takes a new full backup. Ctrl-C stops waiting; the backup continues."
             })
-    static final class Start extends ClientCommand {
+    static final class Start extends AdminCommand {
         @Parameters(
                 paramLabel = "TARGET",
                 description = "A directory that has this path on every node, or s3://bucket/path.")
@@ -69,21 +68,20 @@ public final class BackupCommands extends CommandGroup {
         private @Nullable String rate;
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
-            Map<String, Object> body = new HashMap<>(Map.of("target", BackupSecretOptions.absolute(target)));
-            if (every != null) {
-                body.put("everySeconds", millis("--every", every) / 1_000);
-            }
-            if (rate != null) {
-                body.put("bytesPerSecond", SettingType.Size.bytes(checked("--rate", rate, RATE)));
-            }
-            JsonNode status = new BackupOperations(client, out::note).start(body);
+        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
+            AdminApi.StartBackup body = new AdminApi.StartBackup(
+                    BackupSecretOptions.absolute(target),
+                    every == null ? Optional.empty() : Optional.of((int) (millis("--every", every) / 1_000)),
+                    rate == null
+                            ? Optional.empty()
+                            : Optional.of((int) SettingType.Size.bytes(checked("--rate", rate, RATE))));
+            BackupStatus status = new BackupOperations(admin, out::note).start(body);
             out.print(BackupText.of(status), status);
         }
     }
 
     @Command(name = "status", description = "Shows the progress of the backup and any errors.")
-    static final class Status extends ClientCommand {
+    static final class Status extends AdminCommand {
         private static final String DEFAULT_MAX_LAG = "60s";
 
         @Option(
@@ -100,12 +98,12 @@ public final class BackupCommands extends CommandGroup {
         private @Nullable String maxLag;
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+        protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
             if (maxLag != null && !check) {
                 throw CommandFailedException.usage("--max-lag requires --check.");
             }
             long maxLagMillis = millis("--max-lag", maxLag == null ? DEFAULT_MAX_LAG : maxLag);
-            JsonNode status = client.controller(BackupOperations.PATH);
+            BackupStatus status = admin.backup();
             out.print(BackupText.of(status), status);
             Optional<String> failure = checkFailure(status, maxLagMillis);
             if (check && failure.isPresent()) {
@@ -114,34 +112,33 @@ public final class BackupCommands extends CommandGroup {
         }
 
         /** Returns why the backup does not protect recent writes; empty if it does. */
-        static Optional<String> checkFailure(JsonNode status, long maxLagMillis) {
-            JsonNode backup = status.path("backup");
-            if (backup.isMissingNode()) {
+        static Optional<String> checkFailure(BackupStatus status, long maxLagMillis) {
+            AdminApi.Backup backup = status.backup().orElse(null);
+            if (backup == null) {
                 return Optional.of("no backup is running. Start one with 'quorate backup start TARGET'");
             }
-            if (!status.path("problems").isEmpty()) {
-                return Optional.of(
-                        "the backup is held up by " + status.at("/problems/0").asString(""));
+            if (!status.problems().isEmpty()) {
+                return Optional.of("the backup is blocked: " + status.problems().getFirst());
             }
-            if (!backup.has("newest")) {
+            if (backup.newest().isEmpty()) {
                 return Optional.of("the backup has no restore point yet");
             }
-            return backup.path("lagMillis").asLong(0) > maxLagMillis
+            return backup.lagMillis() > maxLagMillis
                     ? Optional.of("the newest restore point is more than " + maxLagMillis / 1_000 + " s old")
                     : Optional.empty();
         }
     }
 
     @Command(name = "stop", description = "Stops the backup once it has caught up. Existing backup files are kept.")
-    static final class Stop extends ClientCommand {
+    static final class Stop extends AdminCommand {
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
-            JsonNode last = new BackupOperations(client, out::note).stop();
+        protected void run(AdminClient admin, Output out) throws RequestFailedException {
+            BackupStatus last = new BackupOperations(admin, out::note).stop();
             out.print(
-                    last.has("backup")
-                            ? "The backup has stopped. Its last moment is "
-                                    + last.at("/backup/newest").asString("none") + "."
-                            : "No backup was running.",
+                    last.backup()
+                            .map(backup -> "The backup has stopped. Its last restore point is "
+                                    + backup.newest().orElse("none") + ".")
+                            .orElse("No backup was running."),
                     last);
         }
     }

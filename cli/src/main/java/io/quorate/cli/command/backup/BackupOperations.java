@@ -3,175 +3,176 @@ package io.quorate.cli.command.backup;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.BackupText;
-import io.quorate.cli.transfer.Patience;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.controller.backup.BackupScheduler;
+import io.quorate.server.http.controller.AdminApi;
+import io.quorate.server.http.controller.AdminApi.Backup;
+import io.quorate.server.http.controller.AdminApi.BackupStatus;
+import io.quorate.server.http.controller.AdminApi.StartRestore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
 
-/** Asks a controller for a backup or a restore, and waits until that has come about. */
+/** Starts and stops backups and restores through the admin API, and waits for them to complete. */
 public final class BackupOperations {
-    static final String PATH = "/admin/backup";
-
+    private static final String BACKUP = "/admin/backup";
     private static final long POLL_MILLIS = 100;
     private static final int POLLS_PER_PROGRESS_LINE = 20;
 
-    /** For so many looks without progress a problem may pass by itself. */
+    /** How long a problem may persist without progress before it is reported. */
     private static final int SHORT_WAIT_POLLS = 80;
 
-    /** For so many looks in a row the controllers may be away, or partitions without leaders. */
+    /** How long the controllers may be unavailable, or partitions without leaders. */
     private static final int LONG_WAIT_POLLS = 600;
 
-    /** An older restore point is in the target, even if the clocks differ by minutes. */
+    /** An older restore point is already in the target, even if the clocks differ by minutes. */
     private static final Duration MAYBE_DEFERRED = Duration.ofMinutes(5);
 
-    private final ClusterClient client;
-    private final Consumer<String> notes;
+    private final AdminClient admin;
+    private final Consumer<String> messages;
 
-    /** @param notes told the progress now and then */
-    public BackupOperations(ClusterClient client, Consumer<String> notes) {
-        this.client = client;
-        this.notes = notes;
+    /** Reports progress and warnings to {@code messages}. */
+    public BackupOperations(AdminClient admin, Consumer<String> messages) {
+        this.admin = admin;
+        this.messages = messages;
     }
 
-    /** Returns how the backup stands once a moment after its start can be restored. */
-    public JsonNode start(Map<String, ?> body) throws RequestFailedException, CommandFailedException {
-        Instant started = time(post(PATH, body).at("/backup/started"));
-        return until(
-                status -> !status.has("backup")
-                        || (status.at("/backup/copiesDue").asInt(0) == 0
-                                && newest(status).isAfter(started)),
-                status -> status.at("/backup/copiesDue").asInt(0) + " partitions to copy",
-                "The backup keeps trying; 'quorate backup stop' ends it.");
+    /** Starts a backup, and returns its status once it has a restore point later than its start. */
+    public BackupStatus start(AdminApi.StartBackup request) throws RequestFailedException, CommandFailedException {
+        Instant started = time(post(BACKUP, request).backup().map(Backup::started));
+        return await(
+                status -> copiesDue(status) == 0 && covers(status, started),
+                status -> copiesDue(status) + " partitions to copy",
+                "The backup keeps retrying; stop it with 'quorate backup stop'.");
     }
 
-    /** Gives the backup some seconds to get what was written so far; returns how it stood last. */
-    public JsonNode stop() throws RequestFailedException {
-        JsonNode first = client.controller(PATH);
-        Instant now = newest(first).plusMillis(first.at("/backup/lagMillis").asLong(0) + BackupScheduler.ROUND_MILLIS);
-        JsonNode last = briefly(
-                PATH,
-                SHORT_WAIT_POLLS,
-                status -> !status.has("backup") || newest(status).isAfter(now));
-        client.delete(PATH);
-        if (last.has("backup") && !newest(last).isAfter(now)) {
-            notes.accept("The backup had not caught up: what was written after its last moment is not in it.");
+    /** Waits a few seconds for the backup to catch up, stops it, and returns its last status. */
+    public BackupStatus stop() throws RequestFailedException {
+        Optional<Backup> first = admin.backup().backup();
+        Instant now = time(first.flatMap(Backup::newest))
+                .plusMillis(first.map(Backup::lagMillis).orElse(0L) + BackupScheduler.ROUND_MILLIS);
+        BackupStatus last = poll(admin::backup, SHORT_WAIT_POLLS, status -> covers(status, now));
+        admin.delete(BACKUP);
+        if (!covers(last, now)) {
+            messages.accept("The backup had not caught up. It does not include writes after its last restore point.");
         }
         return last;
     }
 
-    private static Instant newest(JsonNode status) {
-        return time(status.at("/backup/newest"));
+    /** Whether the backup has a restore point after this time, or is no longer running. */
+    private static boolean covers(BackupStatus status, Instant time) {
+        return status.backup()
+                .map(backup -> time(backup.newest()).isAfter(time))
+                .orElse(true);
     }
 
-    private static Instant time(JsonNode text) {
-        return text.isString() ? Instant.parse(text.stringValue()) : Instant.EPOCH;
+    private static int copiesDue(BackupStatus status) {
+        return status.backup().map(Backup::copiesDue).orElse(0);
     }
 
-    /** An idle cluster defers its latest restore points, and writes them when it is asked for the backup's status. */
+    private static Instant time(Optional<String> text) {
+        return text.map(Instant::parse).orElse(Instant.EPOCH);
+    }
+
+    /** An idle cluster defers its latest restore points, and writes them when the backup status is requested. */
     void flushFor(Instant time) {
         if (Duration.between(time, Instant.now()).compareTo(MAYBE_DEFERRED) < 0) {
             try {
-                client.controller(PATH);
+                admin.backup();
             } catch (RequestFailedException unavailable) {
-                // The restore uses what the target has, and refuses a time beyond that.
+                // The restore uses what is in the target, and rejects a later time.
             }
         }
     }
 
-    /** Returns once the cluster serves the mark's state. */
-    public void restore(String target, RestorePoint.Location mark)
+    /** Restores the cluster to a restore point, and returns once it serves the restored data. */
+    public void restore(String target, RestorePoint.Location point)
             throws RequestFailedException, CommandFailedException {
-        JsonNode term = post("/admin/restore", Map.of("target", target, "page", mark.page(), "mark", mark.number()))
-                .at("/restore/term");
-        JsonNode restore = until(
-                        status -> List.of("done", "refused")
-                                .contains(status.at("/restore/stage").asString("")),
-                        status -> BackupText.stage(status.path("restore")),
-                        "The cluster keeps trying, and serves nobody meanwhile; another restore takes this one's"
-                                + " place.")
-                .path("restore");
-        if (!restore.path("term").equals(term)) {
-            throw new CommandFailedException("Another restore has taken this one's place.");
+        StartRestore request =
+                new StartRestore(target, Optional.of(point.page()), Optional.of(point.number()), Optional.empty());
+        Optional<Long> term = post("/admin/restore", request).restore().map(AdminApi.Restore::term);
+        AdminApi.Restore restore = await(
+                        status -> status.restore()
+                                .filter(AdminApi.Restore::finished)
+                                .isPresent(),
+                        status -> status.restore().map(BackupText::stage).orElse(""),
+                        "The cluster keeps retrying and is unavailable meanwhile. Starting another restore replaces this one.")
+                .restore()
+                .orElseThrow();
+        if (!term.equals(Optional.of(restore.term()))) {
+            throw new CommandFailedException("Another restore has replaced this one.");
         }
-        if (!restore.path("refusal").asString("").isEmpty()) {
-            throw new CommandFailedException("Not restored: "
-                    + Sentence.terminated(restore.path("refusal").asString("")));
+        if (!restore.refusal().isEmpty()) {
+            throw new CommandFailedException("Not restored: " + Sentence.terminated(restore.refusal()));
         }
-        briefly(
-                "/partitions",
-                LONG_WAIT_POLLS,
-                all -> all.at("/summary/leaderless").asInt(0) == 0);
+        poll(admin::partitions, LONG_WAIT_POLLS, all -> all.summary().leaderless() == 0);
     }
 
     void restoreUsers(String target) throws RequestFailedException {
-        post("/admin/restore", Map.of("target", target, "users", true));
+        post("/admin/restore", new StartRestore(target, Optional.empty(), Optional.empty(), Optional.of(true)));
     }
 
-    /** A cluster that was just started takes some seconds to find its level. */
-    private JsonNode post(String path, Map<String, ?> body) throws RequestFailedException {
-        briefly(
-                "/health",
+    /** A cluster that has just started needs a few seconds to raise its feature level. */
+    private BackupStatus post(String path, Object request) throws RequestFailedException {
+        poll(
+                admin::health,
                 SHORT_WAIT_POLLS,
-                health -> health.path("clusterLevel").asInt(BackupState.LEVEL) >= BackupState.LEVEL);
-        return client.post(path, body);
+                health -> health.clusterLevel().orElse(BackupState.LEVEL) >= BackupState.LEVEL);
+        return admin.post(path, request, BackupStatus.class);
     }
 
-    /** The first answer that is as wanted, or the last one. */
-    private JsonNode briefly(String path, int polls, Predicate<JsonNode> wanted) throws RequestFailedException {
-        JsonNode answer = client.controller(path);
-        for (int poll = 0; poll < polls && !wanted.test(answer) && Pause.millis(POLL_MILLIS); poll++) {
-            answer = lookAgain(path);
+    /** Returns the first response that meets the condition, or else the last one. */
+    private <T> T poll(AdminClient.Call<T> call, int maxPolls, Predicate<T> condition) throws RequestFailedException {
+        T response = call.run();
+        for (int poll = 0; poll < maxPolls && !condition.test(response) && Pause.millis(POLL_MILLIS); poll++) {
+            response = retrying(call);
         }
-        return answer;
+        return response;
     }
 
-    private JsonNode until(Predicate<JsonNode> done, Function<JsonNode, String> progress, String advice)
+    private BackupStatus await(Predicate<BackupStatus> done, Function<BackupStatus, String> progress, String advice)
             throws RequestFailedException, CommandFailedException {
-        String noted = "";
+        String printed = "";
         String reached = "";
-        int troubled = 0;
+        int failedPolls = 0;
         for (long poll = 1; Pause.millis(POLL_MILLIS); poll++) {
-            JsonNode status = lookAgain(PATH);
+            BackupStatus status = retrying(admin::backup);
             if (done.test(status)) {
                 return status;
             }
             if (!progress.apply(status).equals(reached)) {
                 reached = progress.apply(status);
-                troubled = 0;
+                failedPolls = 0;
             }
-            // A problem is gone during each new attempt, so looks without one do not start the count again.
-            troubled += status.path("problems").isEmpty() ? 0 : 1;
-            if (troubled > SHORT_WAIT_POLLS) {
-                throw new CommandFailedException("Held up by "
-                        + Sentence.terminated(status.at("/problems/0").asString("")) + " " + advice);
+            // A problem is cleared during each retry, so a poll without one does not reset the count.
+            failedPolls += status.problems().isEmpty() ? 0 : 1;
+            if (failedPolls > SHORT_WAIT_POLLS) {
+                throw new CommandFailedException(
+                        "Blocked: " + Sentence.terminated(status.problems().getFirst()) + " " + advice);
             }
-            if (poll % POLLS_PER_PROGRESS_LINE == 0 && !reached.equals(noted)) {
-                noted = reached;
-                notes.accept(noted);
+            if (poll % POLLS_PER_PROGRESS_LINE == 0 && !reached.equals(printed)) {
+                printed = reached;
+                messages.accept(printed);
             }
         }
-        throw new CommandFailedException("Interrupted; the cluster goes on by itself.");
+        throw new CommandFailedException("Interrupted. The operation continues in the background.");
     }
 
-    /** Sits a change of the active controller out. */
-    private JsonNode lookAgain(String path) throws RequestFailedException {
+    /** Retries across a controller failover. */
+    private static <T> T retrying(AdminClient.Call<T> call) throws RequestFailedException {
         for (int poll = 0; ; poll++) {
             try {
-                return client.controller(path);
-            } catch (RequestFailedException refused) {
-                if (poll == LONG_WAIT_POLLS || !Patience.passes(refused.exitCode()) || !Pause.millis(POLL_MILLIS)) {
-                    throw refused;
+                return call.run();
+            } catch (RequestFailedException failed) {
+                if (poll == LONG_WAIT_POLLS || !failed.isRetryable() || !Pause.millis(POLL_MILLIS)) {
+                    throw failed;
                 }
             }
         }

@@ -5,14 +5,15 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.key.KeyText;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.KeyVersions;
 import io.quorate.server.backup.RestorePoints;
+import io.quorate.server.http.controller.AdminApi;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate history}: the versions of a key in a backup. */
 @Command(name = "history", description = "Shows the past versions of a key from a backup.")
-public final class HistoryCommand extends ClientCommand {
+public final class HistoryCommand extends AdminCommand {
     private static final int MAX_LIMIT = 100_000;
 
     @Parameters(paramLabel = "KEY", description = "The key.")
@@ -51,12 +52,12 @@ public final class HistoryCommand extends ClientCommand {
     private BackupSecretOptions secrets = new BackupSecretOptions();
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw CommandFailedException.usage("--limit must be between 1 and " + MAX_LIMIT + ", not " + limit + ".");
         }
         String from = target == null
-                ? client.controller(BackupOperations.PATH).at("/backup/target").asString("")
+                ? admin.backup().backup().map(AdminApi.Backup::target).orElse("")
                 : target;
         if (from.isEmpty()) {
             throw CommandFailedException.usage("No backup is running. Specify a backup target with --from.");
@@ -84,10 +85,10 @@ public final class HistoryCommand extends ClientCommand {
         json.put("event", version.event().name().toLowerCase(Locale.ROOT));
         String line = String.format("%-24s  %-8s  %s", json.values().toArray());
         Optional<Value> value = version.record().map(Record::value);
-        value.ifPresent(had -> KeyText.putValue(json, had));
+        value.ifPresent(stored -> KeyText.putValue(json, stored));
         out.print(
                 line
-                        + value.map(had -> "  " + KeyText.printable(had.bytes(), KeyText.MAX_VALUE_CHARS))
+                        + value.map(stored -> "  " + KeyText.printable(stored.bytes(), KeyText.MAX_VALUE_CHARS))
                                 .orElse(""),
                 json);
     }

@@ -4,21 +4,24 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
+import io.quorate.cli.command.key.BulkClient;
 import io.quorate.cli.command.key.ProgressMeter;
+import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
 import io.quorate.cli.transfer.InvalidTransferException;
-import io.quorate.cli.transfer.LeadersDoor;
-import io.quorate.cli.transfer.Patience;
+import io.quorate.client.QuorateClient;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
 import io.quorate.server.backup.RestorePoints;
+import io.quorate.server.config.InvalidSettingsException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -38,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "Restores a backup, including revisions, into a running cluster that has no keys.",
             "With --prefix, writes the matching keys into any cluster as new versions."
         })
-public final class RestoreCommand extends ClientCommand {
+public final class RestoreCommand extends RemoteCommand {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
     private String target = "";
 
@@ -77,15 +80,22 @@ public final class RestoreCommand extends ClientCommand {
     private boolean users;
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        try (AdminClient admin = new AdminClient(cluster.client())) {
+            restore(cluster, new BackupOperations(admin, out::note), out);
+        }
+    }
+
+    private void restore(ControllerOption cluster, BackupOperations operations, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
                     "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");
         }
         Optional<Instant> time =
                 at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
-        BackupOperations calls = new BackupOperations(client, out::note);
-        time.ifPresent(calls::flushFor);
+        time.ifPresent(operations::flushFor);
         Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
         RestorePoints.Restorable point =
                 new RestorePoints(catalog).at(time, span == null ? OptionalInt.empty() : OptionalInt.of(span));
@@ -93,48 +103,56 @@ public final class RestoreCommand extends ClientCommand {
                 .findFirst()
                 .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
         if (prefix == null) {
-            calls.restore(BackupSecretOptions.absolute(target), point.location());
+            operations.restore(BackupSecretOptions.absolute(target), point.location());
             out.print("restored to " + point.time(), BackupTargetCommands.json(point));
         } else {
-            write(catalog, point, Bytes.utf8(prefix), client, out);
+            try (QuorateClient client = BulkClient.open(cluster, out)) {
+                write(catalog, point, Bytes.utf8(prefix), client, BulkClient.clusterInfo(cluster), out);
+            }
         }
         if (users) {
-            calls.restoreUsers(BackupSecretOptions.absolute(target));
+            operations.restoreUsers(BackupSecretOptions.absolute(target));
             out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
         }
     }
 
-    private void write(Catalog catalog, RestorePoints.Restorable point, Bytes wanted, ClusterClient client, Output out)
+    private void write(
+            Catalog catalog,
+            RestorePoints.Restorable point,
+            Bytes keys,
+            QuorateClient client,
+            ClusterInfo cluster,
+            Output out)
             throws CommandFailedException {
-        ProgressMeter pace = new ProgressMeter(out, " It is safe to run the restore again.");
+        ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         Importer run = new Importer(
                 new ImportOptions(keyPrefix, !overwrite, false, false, false),
-                new LeadersDoor(client),
-                Patience.USUAL,
+                client::bulkWrite,
+                cluster,
                 System::currentTimeMillis,
                 out::note,
-                pace);
-        Importer.Result ending;
+                meter);
+        Importer.Result result;
         try {
-            ending = catalog.retryingWithoutLostFiles(() -> {
-                try (Replay replay = Replay.ofAll(catalog, point.point(), wanted)) {
+            result = catalog.retryingWithoutLostFiles(() -> {
+                try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
                     return run.run(new ImportInput.Records(replay.records()));
                 } catch (IOException | InvalidTransferException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });
         } finally {
-            pace.finish();
+            meter.finish();
         }
-        Map<String, Object> json = ending.counts().json();
+        Map<String, Object> json = result.counts().json();
         json.putAll(BackupTargetCommands.json(point));
-        out.print("as of " + point.time() + ": " + ending.counts(), json);
-        if (ending.exitCode() == ExitCode.OK) {
-            hint(ending.counts(), point).ifPresent(out::note);
+        out.print("as of " + point.time() + ": " + result.counts(), json);
+        if (result.exitCode() == ExitCode.OK) {
+            hint(result.counts(), point).ifPresent(out::note);
         } else {
             throw new CommandFailedException(
-                    ending.exitCode(),
-                    ending.stopped()
+                    result.exitCode(),
+                    result.stopped()
                             .map(why -> "The restore stopped at " + Sentence.terminated(why)
                                     + " It is safe to run it again.")
                             .orElse("The cluster rejected the keys listed above."));

@@ -5,6 +5,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.client.RequestFailedException;
@@ -30,6 +31,7 @@ import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
+import io.quorate.server.http.controller.AdminApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,7 +50,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A temporary in-process cluster of one controller and one worker, restored from a backup. It holds the decrypted data,
@@ -123,7 +124,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
             throw new CommandFailedException("The temporary cluster did not start: "
                     + started.failure().orElse(String.join("; ", missing)) + ".");
         }
-        try (ClusterClient client = administrator()) {
+        try (AdminClient client = administrator()) {
             requireExclusive(client);
             new BackupOperations(client, _ -> {}).restore(target, restorePoint.location());
         } catch (RequestFailedException refused) {
@@ -131,25 +132,27 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         }
     }
 
-    ClusterClient administrator() throws CommandFailedException {
+    AdminClient administrator() throws CommandFailedException {
         ConnectionSecurity trust = ConnectionSecurity.of(
                 Optional.of(CaCertificates.trusted(secrets().caCertificate())),
                 Optional.of(CredentialsFile.read(secrets().credentials()).credentials()),
                 List.of());
-        return new ClusterClient(plan().controllerAddresses(), TIMEOUT, trust);
+        return new AdminClient(new ClusterClient(plan().controllerAddresses(), TIMEOUT, trust));
     }
 
     /**
      * A new cluster is unauthenticated until it has an administrator. Verifies that no other client gained access in
      * that time.
      */
-    static void requireExclusive(ClusterClient client) throws RequestFailedException, CommandFailedException {
-        JsonNode access = client.change(
-                "PUT", "/admin/users/" + SecurityFiles.ADMINISTRATOR, Map.of("password", Secrets.newToken()));
-        if (access.path("users").size() != 1
-                || access.path("tokens").size() != 1
-                || !access.path("security").asString("").equals("required")
-                || client.controller(BackupOperations.PATH).has("backup")) {
+    static void requireExclusive(AdminClient client) throws RequestFailedException, CommandFailedException {
+        AdminApi.Access access = client.put(
+                "/admin/users",
+                SecurityFiles.ADMINISTRATOR,
+                new AdminApi.UserUpdate(Optional.empty(), Optional.of(Secrets.newToken())));
+        if (access.users().size() != 1
+                || access.tokens().size() != 1
+                || !access.security().equals("required")
+                || client.backup().backup().isPresent()) {
             throw new CommandFailedException(
                     "Another process changed the temporary cluster during startup. Nothing was restored.");
         }

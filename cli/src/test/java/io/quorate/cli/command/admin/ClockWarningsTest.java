@@ -1,11 +1,12 @@
 package io.quorate.cli.command.admin;
 
+import static io.quorate.cli.command.AdminSamples.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.http.controller.AdminApi;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 class ClockWarningsTest {
     private static final String EVENTS = """
@@ -15,8 +16,8 @@ class ClockWarningsTest {
         """;
 
     private static List<String> warnings(String workers, String events, String now) {
-        JsonMapper json = JsonMapper.shared();
-        return ClockWarnings.of(json.readTree(workers), json.readTree(events), Instant.parse(now));
+        return ClockWarnings.of(
+                list(workers, AdminApi.Worker.class), list(events, AdminApi.Event.class), Instant.parse(now));
     }
 
     @Test

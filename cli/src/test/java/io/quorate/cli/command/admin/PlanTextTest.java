@@ -1,18 +1,18 @@
 package io.quorate.cli.command.admin;
 
+import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.http.controller.AdminApi;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 class PlanTextTest {
-    private static JsonNode plan(long millis) {
-        return new JsonMapper().readTree("""
+    private static AdminApi.Plan plan(long millis) {
+        return parse("""
                 {"partitions": 8, "bytes": 2500000, "millis": %d, "steps": [
                   {"partition": 1, "from": ["w2"], "to": ["w4"], "writes": "go-on", "lacking": 0},
                   {"partition": 5, "from": ["w2", "w3"], "to": [], "writes": "wait-for-workers", "lacking": 2}]}
-                """.formatted(millis));
+                """.formatted(millis), AdminApi.Plan.class);
     }
 
     @Test
@@ -20,9 +20,9 @@ class PlanTextTest {
         assertThat(PlanText.of(plan(150_000)).lines())
                 .contains(
                         "2 of 8 partitions would change: 2.5 MB to copy, about 3 min.",
-                        "Replicas taken from: w2 (2), w3 (1)",
-                        "Replicas given to: w4 (1)",
-                        "About 13 % of the keys could not be written until further workers join: partition 5.",
+                        "Replicas removed from: w2 (2), w3 (1)",
+                        "Replicas added to: w4 (1)",
+                        "About 13 % of the keys could not be written until more workers join: partition 5.",
                         "Replicas would be missing in partition 5.");
     }
 

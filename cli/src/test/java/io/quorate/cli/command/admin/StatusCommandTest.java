@@ -1,30 +1,29 @@
 package io.quorate.cli.command.admin;
 
+import static io.quorate.cli.command.AdminSamples.list;
+import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.http.controller.AdminApi;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.NullNode;
 
 class StatusCommandTest {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private static String text(String health, String workers, String summary) {
         return text(health, workers, summary, "[]", "off");
     }
 
     private static String text(String health, String workers, String summary, String partitions, String security) {
-        JsonNode[] read = {JSON.readTree(health), JSON.readTree(workers), JSON.readTree(summary)};
         return StatusCommand.text(new StatusCommand.Report(
-                read[0],
-                read[1],
-                read[2],
-                NullNode.getInstance(),
+                parse(health, AdminApi.Health.class),
+                list(workers, AdminApi.Worker.class),
+                parse(summary, AdminApi.Summary.class),
+                Optional.empty(),
                 Map.of(),
-                UnhealthyPartitions.group(JSON.readTree(partitions)),
+                UnhealthyPartitions.group(list(partitions, AdminApi.Partition.class)),
                 security,
                 List.of()));
     }
@@ -43,8 +42,8 @@ class StatusCommandTest {
     void aClusterReachableWithoutAuthenticationIsReported() {
         String summary = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
-        assertThat(text("{\"id\":\"c1\",\"open\":true}", "[]", summary)).contains("nobody has to sign in");
-        assertThat(text("{\"id\":\"c1\",\"open\":false}", "[]", summary)).doesNotContain("sign in");
+        assertThat(text("{\"id\":\"c1\",\"open\":true}", "[]", summary)).contains("authentication is not required");
+        assertThat(text("{\"id\":\"c1\",\"open\":false}", "[]", summary)).doesNotContain("authentication");
     }
 
     @Test
@@ -54,7 +53,7 @@ class StatusCommandTest {
                 "[{\"id\":\"w1\",\"version\":\"0.1.0\",\"level\":0}]",
                 "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}");
 
-        assertThat(text).contains("all healthy").contains("upgraded, or forgotten: w1 (0.1.0, level 0)");
+        assertThat(text).contains("all healthy").contains("upgraded or removed: w1 (0.1.0, level 0)");
     }
 
     @Test
@@ -64,7 +63,7 @@ class StatusCommandTest {
             """, "[]", "{}");
 
         assertThat(text)
-                .contains("controller c3 does not answer", "'quorate controller remove ID'")
+                .contains("controller c3 is not responding", "'quorate controller remove ID'")
                 .doesNotContain("upgrade");
     }
 
@@ -93,9 +92,15 @@ class StatusCommandTest {
 
     @Test
     void clockWarningsFollowThePartitions() {
-        JsonNode none = NullNode.getInstance();
-        StatusCommand.Report seen =
-                new StatusCommand.Report(none, none, none, none, Map.of(), List.of(), "off", List.of("w1 is ahead"));
+        StatusCommand.Report seen = new StatusCommand.Report(
+                parse("{}", AdminApi.Health.class),
+                List.of(),
+                parse("{}", AdminApi.Summary.class),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                "off",
+                List.of("w1 is ahead"));
 
         assertThat(StatusCommand.text(seen).lines()).element(3).isEqualTo("w1 is ahead");
     }

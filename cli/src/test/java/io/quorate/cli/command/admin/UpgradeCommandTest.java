@@ -1,24 +1,26 @@
 package io.quorate.cli.command.admin;
 
+import static io.quorate.cli.command.AdminSamples.list;
+import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.http.controller.AdminApi;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 class UpgradeCommandTest {
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String CONTROLLER = "{\"controllers\":[{\"id\":\"c1\",\"version\":\"0.1.0\"}]}";
     private static final String WORKER = "[{\"id\":\"w1\",\"status\":\"up\"}]";
     private static final String PARTITIONS = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
-    private static List<String> obstacles(String health, String workers, String partitions) {
+    private static List<String> blockers(String health, String workers, String partitions) {
         return UpgradeCommand.blockers(new StatusCommand.Report(
-                JSON.readTree(health),
-                JSON.readTree(workers),
-                JSON.readTree(partitions),
-                JSON.nullNode(),
+                parse(health, AdminApi.Health.class),
+                list(workers, AdminApi.Worker.class),
+                parse(partitions, AdminApi.Summary.class),
+                Optional.empty(),
                 Map.of(),
                 List.of(),
                 "off",
@@ -27,18 +29,18 @@ class UpgradeCommandTest {
 
     @Test
     void aHealthyClusterIsReady() {
-        assertThat(obstacles(CONTROLLER, WORKER, PARTITIONS)).isEmpty();
+        assertThat(blockers(CONTROLLER, WORKER, PARTITIONS)).isEmpty();
     }
 
     @Test
     void everyBlockerIsListed() {
-        assertThat(obstacles(CONTROLLER.replace("0.1.0", ""), WORKER, PARTITIONS))
-                .containsExactly("controller c1 does not answer: start it");
-        assertThat(obstacles(CONTROLLER, WORKER.replace("up", "down"), PARTITIONS))
+        assertThat(blockers(CONTROLLER.replace("0.1.0", ""), WORKER, PARTITIONS))
+                .containsExactly("controller c1 is not responding: start it");
+        assertThat(blockers(CONTROLLER, WORKER.replace("up", "down"), PARTITIONS))
                 .containsExactly("worker w1 is down: start it, or forget it");
-        assertThat(obstacles(CONTROLLER, WORKER, PARTITIONS.replace("}", ",\"moving\":1}")))
+        assertThat(blockers(CONTROLLER, WORKER, PARTITIONS.replace("}", ",\"moving\":1}")))
                 .hasSize(1);
-        assertThat(obstacles(CONTROLLER, WORKER, PARTITIONS.replace("Quorum\":2", "Quorum\":3")))
+        assertThat(blockers(CONTROLLER, WORKER, PARTITIONS.replace("Quorum\":2", "Quorum\":3")))
                 .first()
                 .asString()
                 .contains("all 3 replicas");
@@ -46,7 +48,7 @@ class UpgradeCommandTest {
 
     @Test
     void rollbackIsPossibleUntilTheLastNodeIsUpgraded() {
-        assertThat(UpgradeCommand.rollbackAdvice(0, 2)).contains("until the last process is replaced");
-        assertThat(UpgradeCommand.rollbackAdvice(2, 2)).contains("older ones are refused");
+        assertThat(UpgradeCommand.rollbackAdvice(0, 2)).contains("until the last node is upgraded");
+        assertThat(UpgradeCommand.rollbackAdvice(2, 2)).contains("older releases are rejected");
     }
 }

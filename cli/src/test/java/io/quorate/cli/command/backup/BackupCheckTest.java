@@ -1,14 +1,15 @@
 package io.quorate.cli.command.backup;
 
+import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.server.http.controller.AdminApi;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 class BackupCheckTest {
     private static Optional<String> fault(String json) {
-        return BackupCommands.Status.checkFailure(new JsonMapper().readTree(json.replace('\'', '"')), 60_000);
+        return BackupCommands.Status.checkFailure(parse(json.replace('\'', '"'), AdminApi.BackupStatus.class), 60_000);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.cluster.ClusterDirectory;
@@ -19,6 +20,7 @@ import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
 import io.quorate.server.fault.InjectedFaults;
+import io.quorate.server.http.controller.AdminApi;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,8 +54,11 @@ class RestoreDrillTest implements RunningCluster.Events {
             assertThat(status(anonymous, controller, "/ui/api/kv/k")).isEqualTo(401);
             assertThat(drill.compare(catalog)).isEqualTo(1);
 
-            try (ClusterClient client = drill.administrator()) {
-                client.post("/admin/tokens", Map.of("user", "admin"));
+            try (AdminClient client = drill.administrator()) {
+                client.post(
+                        "/admin/tokens",
+                        new AdminApi.CreateToken("admin", Optional.empty()),
+                        AdminApi.CreatedToken.class);
                 assertThatThrownBy(() -> RestoreDrill.requireExclusive(client))
                         .isInstanceOf(CommandFailedException.class)
                         .hasMessageContaining("Another process changed");
@@ -91,10 +96,11 @@ class RestoreDrillTest implements RunningCluster.Events {
                 new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             client.worker(
-                    client.workersFor("k"),
-                    new Http.Request("PUT", "/kv/k?ttl=10h", Optional.of(ClusterClient.valueBody("v"))));
+                    List.of(cluster.plan().http(cluster.plan().node("w1").orElseThrow())),
+                    new Http.Request("PUT", "/kv/k?ttl=10h", Optional.of("{\"value\":\"v\"}")));
             String target = root.resolve("backup").toString();
-            new BackupOperations(client, _ -> {}).start(Map.of("target", target));
+            new BackupOperations(new AdminClient(client), _ -> {})
+                    .start(new AdminApi.StartBackup(target, Optional.empty(), Optional.empty()));
             return target;
         } finally {
             cluster.stopAll();

@@ -6,8 +6,10 @@ import io.quorate.api.Bytes;
 import io.quorate.core.port.AdminRequest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -38,6 +40,11 @@ public final class AdminJson {
 
     private AdminJson() {}
 
+    /** Returns the members of a request, in order. */
+    public static Map<String, ?> members(Object request) {
+        return MAPPER.convertValue(request, new TypeReference<Map<String, Object>>() {});
+    }
+
     public static String write(Object body) {
         return MAPPER.writeValueAsString(body);
     }
@@ -45,10 +52,10 @@ public final class AdminJson {
     /**
      * Parses a response, ignoring unknown members.
      *
-     * @throws JacksonException if the JSON is malformed, or a member is missing or has the wrong type
+     * @throws JacksonException if a member is missing or has the wrong type
      */
-    public static <T> T readResponse(String json, Class<T> type) {
-        return MAPPER.readValue(json, type);
+    public static <T> T readResponse(JsonNode json, Class<T> type) {
+        return MAPPER.treeToValue(json, type);
     }
 
     /** Parses a JSON object; empty if the text is anything else. */

@@ -278,7 +278,7 @@ public final class ControllerNode {
                     }
                 });
             });
-            LOG.info("Controller {} is listening at {}", options.id(), httpAddress);
+            LOG.info("Controller {} is listening on {}", options.id(), httpAddress);
             logGroup(log.members().stream().map(ControllerPeer::id).toList());
         } catch (MetadataLogException | IllegalArgumentException e) {
             abort();
@@ -367,7 +367,7 @@ public final class ControllerNode {
             metadata.stepDown();
         }
         abort();
-        LOG.info("Controller {} has stopped", options.id());
+        LOG.info("Controller {} has shut down", options.id());
     }
 
     /** Shuts down without transferring leadership. */
