@@ -29,7 +29,7 @@ class ActivityScenarioTest {
 
         assertThat(cluster.log).isEmpty();
         assertThat(ALL.stream().map(p -> cluster.partition(p).term()).toList()).isEqualTo(terms);
-        assertThat(cluster.logLines).anySatisfy(line -> assertThat(line).contains("did not run for 10"));
+        assertThat(cluster.logLines).anySatisfy(line -> assertThat(line).contains("was paused for 10"));
     }
 
     @Test
@@ -70,7 +70,7 @@ class ActivityScenarioTest {
         cluster.run(1_000);
         assertThat(cluster.controller.tickMillis()).isEqualTo(ControllerCore.IDLE_TICK_MILLIS);
         cluster.run(20_000);
-        assertThat(cluster.logLines).noneSatisfy(line -> assertThat(line).contains("did not run"));
+        assertThat(cluster.logLines).noneSatisfy(line -> assertThat(line).contains("was paused"));
 
         cluster.worker("w1").quietMillis = 0;
         cluster.heartbeat(cluster.worker("w1"));
@@ -123,8 +123,8 @@ class ActivityScenarioTest {
         cluster.run(10_000);
 
         assertThat(cluster.logLines)
-                .anyMatch(note -> note.contains("w1 is down: not heard in the "))
-                .noneMatch(note -> note.contains("silent for"));
+                .anyMatch(note -> note.contains("w1 is down: no heartbeat in the "))
+                .noneMatch(note -> note.contains("no heartbeat for"));
     }
 
     @Test

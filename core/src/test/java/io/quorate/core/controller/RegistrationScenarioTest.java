@@ -70,7 +70,7 @@ class RegistrationScenarioTest {
 
         assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.OTHER_CLUSTER);
-            assertThat(refused.detail()).contains("adopts nothing");
+            assertThat(refused.detail()).contains("has created a new cluster");
         });
     }
 
@@ -195,7 +195,7 @@ class RegistrationScenarioTest {
 
         assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.OTHER_SETTINGS);
-            assertThat(refused.detail()).contains("keeps WRITE_QUORUM 2", "quorate config set write-quorum 3");
+            assertThat(refused.detail()).contains("cluster has WRITE_QUORUM 2", "quorate config set write-quorum 3");
         });
     }
 
@@ -232,7 +232,10 @@ class RegistrationScenarioTest {
 
         assertThat(cluster.logLines)
                 .anySatisfy(line -> assertThat(line)
-                        .contains("REPLICAS is 2 here", "keeps REPLICAS 3", "quorate config set replicas 2"));
+                        .contains(
+                                "REPLICAS is 2 on this controller",
+                                "3 in the cluster",
+                                "quorate config set replicas 2"));
     }
 
     @Test
@@ -248,7 +251,7 @@ class RegistrationScenarioTest {
         cluster.activate();
 
         assertThat(standingBy.state().settings().orElseThrow().replicas()).isEqualTo(2);
-        assertThat(cluster.logLines).noneMatch(line -> line.contains("the cluster keeps"));
+        assertThat(cluster.logLines).noneMatch(line -> line.contains("in the cluster: unset it"));
     }
 
     @Test
@@ -263,7 +266,7 @@ class RegistrationScenarioTest {
         assertThat(handle(started, new ControllerInput.CaughtUp(), cluster))
                 .singleElement()
                 .asString()
-                .contains("REPLICAS is 3 here", "keeps REPLICAS 2");
+                .contains("REPLICAS is 3 on this controller", "2 in the cluster");
     }
 
     /** Returns a second controller with the first one's settings and committed state. */

@@ -59,7 +59,7 @@ class StaleDiskScenarioTest {
         assertThat(answerTo(worker))
                 .isInstanceOfSatisfying(
                         NotReady.class,
-                        wait -> assertThat(wait.reason()).contains("is an old copy", "quorate salvage"));
+                        wait -> assertThat(wait.reason()).contains("is stale (restored", "quorate salvage"));
     }
 
     @Test
@@ -146,7 +146,7 @@ class StaleDiskScenarioTest {
         assertThat(cluster.view(0).detail())
                 .contains(follower.id + " with its original disk (it is running on a stale disk)");
         assertThat(cluster.logLines)
-                .filteredOn(note -> note.contains("is an old copy"))
+                .filteredOn(note -> note.contains("is stale (restored"))
                 .hasSize(1);
 
         cluster.restart(leader.id);

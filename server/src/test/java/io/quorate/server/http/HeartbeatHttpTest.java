@@ -271,7 +271,7 @@ class HeartbeatHttpTest {
         assertThat(reply.orTimeout(20, TimeUnit.SECONDS).join())
                 .isInstanceOfSatisfying(
                         HeartbeatClient.Reply.Unanswered.class,
-                        unanswered -> assertThat(unanswered.detail()).contains("this process is stopping"));
+                        unanswered -> assertThat(unanswered.detail()).contains("this node is shutting down"));
     }
 
     @Test
