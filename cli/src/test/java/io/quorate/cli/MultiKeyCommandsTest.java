@@ -230,8 +230,7 @@ class MultiKeyCommandsTest {
                         "{\"key\":\"a\",\"outcome\":\"applied\",\"revision\":\"7-41\",\"existed\":false}",
                         "{\"key\":\"a\",\"error\":\"condition-failed\",\"outcome\":\"not_applied\",\"detail\":\"The"
                                 + " condition failed; nothing was written.\"}",
-                        "{\"key\":\"a\",\"error\":\"key-not-found\",\"outcome\":\"not_applied\",\"detail\":\"There is no"
-                                + " key a.\"}");
+                        "{\"key\":\"a\",\"error\":\"key-not-found\",\"outcome\":\"not_applied\",\"detail\":\"Key a does not exist.\"}");
     }
 
     @Test

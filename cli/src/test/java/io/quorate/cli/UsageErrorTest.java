@@ -40,8 +40,8 @@ class UsageErrorTest {
                 Arguments.of("worker --port 65000", "PEER_PORT"),
                 Arguments.of("controller --controllers c1@a:1:2,c2@b:1:2", "1, 3 or 5"),
                 Arguments.of("controller --config none.properties", "--config"),
-                Arguments.of("config set COLOUR 3", "not a setting of the cluster"),
-                Arguments.of("config set REPLICAS many", "a whole number from 1 to 7"),
+                Arguments.of("config set COLOUR 3", "not a cluster-wide setting"),
+                Arguments.of("config set REPLICAS many", "an integer from 1 to 7"),
                 Arguments.of("config set PARTITIONS 128", "fixed"));
     }
 

@@ -4,7 +4,6 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Lifetime;
-import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.ExitCode;
@@ -25,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Imports records into a cluster. A {@link RecordSource} parses the input, a {@link BatchSource} groups the records,
@@ -75,62 +73,6 @@ public final class Importer {
         this.clockMillis = clockMillis;
         this.notes = notes;
         this.progress = progress;
-    }
-
-    /** The previous transport, which only the restore command still uses. */
-    public interface Door {
-        JsonNode batch(String body) throws RequestFailedException;
-
-        JsonNode batch(int partition, String body) throws RequestFailedException;
-
-        int partitions();
-
-        String cluster();
-    }
-
-    public Importer(
-            ImportOptions options,
-            Door door,
-            Patience patience,
-            LongSupplier clockMillis,
-            Consumer<String> notes,
-            LongConsumer progress) {
-        this(
-                options,
-                adapt(new BatchWrites(
-                        door, patience.reportingTo(notes), () -> 0, options.onlyAbsent(), door.partitions())),
-                new ClusterInfo(door.cluster(), door.partitions()),
-                clockMillis,
-                notes,
-                progress);
-    }
-
-    private static Function<List<Command>, List<BulkResult>> adapt(BatchWrites writes) {
-        return commands -> writes
-                .write(commands.stream()
-                        .map(Command.Put.class::cast)
-                        .map(put -> new KeyedRecord(
-                                put.key(),
-                                new Record(
-                                        put.value(),
-                                        Revision.NONE,
-                                        0,
-                                        put.lifetime().expiresMillis(0, Optional.empty()),
-                                        "")))
-                        .toList())
-                .stream()
-                .<BulkResult>map(outcome -> switch (outcome) {
-                    case RecordOutcome.Written _ -> new BulkResult.Applied(Revision.NONE);
-                    case RecordOutcome.Existing _ -> new BulkResult.ConditionFailed(false);
-                    case RecordOutcome.WrittenOrExisting _ -> new BulkResult.ConditionFailed(true);
-                    case RecordOutcome.Rejected bad ->
-                        new BulkResult.NotApplied(Refusal.of(Problem.BAD_REQUEST, bad.detail()));
-                    case RecordOutcome.Failed failed ->
-                        failed.unknown()
-                                ? new BulkResult.Unknown(failed.detail())
-                                : new BulkResult.NotApplied(Refusal.unreached(failed.detail()));
-                })
-                .toList();
     }
 
     public Result run(ImportInput input) throws IOException, InvalidTransferException {
