@@ -35,16 +35,16 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- What every JVM of Quorate needs: RocksDB, zstd and Netty load native code, Netty and Ratis use Unsafe; an archive
-         of classes fits one kind of object headers, and one that does not fit is no news. -->
+    <!-- Flags for every JVM: RocksDB, zstd and Netty load native code, Netty and Ratis use Unsafe; an AOT
+         cache fits only one object header layout, and a mismatch needs no warning. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
-    <!-- The time of every file in a jar or an archive, so that two builds give the same bytes. -->
+    <!-- The timestamp of all files in jars and archives, for reproducible builds. -->
     <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
-    <!-- Most tests are over before the second compiler pays off. -->
+    <!-- Most tests finish before the C2 compiler pays off. -->
     <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
     <!-- They take minutes, and some need root: see docs/testing.md. -->
     <excludedGroups>long</excludedGroups>
-    <!-- The script tells it. -->
+    <!-- Set by ./quorate. -->
     <quorate.commit>unknown</quorate.commit>
     <!-- Further flags of Error Prone for one module; it ignores an empty one. -->
     <quorate.errorprone></quorate.errorprone>
@@ -161,11 +161,6 @@
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-grpc</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
       </dependency>
@@ -205,7 +200,7 @@
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
-      <!-- With the JDK's HTTP client in place of two large ones. -->
+      <!-- Uses the JDK's HTTP client instead of two large ones. -->
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>s3</artifactId>
@@ -607,7 +602,7 @@
 
   <profiles>
     <profile>
-      <!-- Whoever works on Quorate mends warnings; whoever only starts it does not wait for the checks. -->
+      <!-- Builds without tests and static analysis, for users who only want to run Quorate. -->
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -627,6 +622,41 @@
       </build>
     </profile>
     <profile>
+      <!-- The quick tier: unit tests without the tag "slow", and integration tests with the tag "quick". -->
+      <id>quick-tests</id>
+      <properties>
+        <excludedGroups>long,slow</excludedGroups>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <groups>quick</groups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The slow tier: exactly the tests that the quick tier omits. -->
+      <id>slow-tests</id>
+      <properties>
+        <excludedGroups>long,quick</excludedGroups>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>slow</groups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- palantir-java-format runs inside Maven's own JVM, so it needs Maven itself on 25. -->
       <id>format</id>
       <activation>
@@ -638,7 +668,7 @@
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <configuration>
-              <!-- Its memory of files found tidy outlives what it remembers: a file was taken for tidy that was not. -->
+              <!-- The up-to-date index can be stale, and then lets an unformatted file pass. -->
               <upToDateChecking>
                 <enabled>false</enabled>
               </upToDateChecking>

@@ -12,7 +12,7 @@
   <name>Quorate API</name>
 
   <properties>
-    <!-- What services run: a program on Java 17 can use it. The tests run on the JDK of the build. -->
+    <!-- Applications on Java 17 can use this module. The tests run on the JDK of the build. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <surefire.useModulePath>false</surefire.useModulePath>
@@ -41,7 +41,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- The tests stand on the class path, as do most programs. -->
+              <!-- The tests run on the class path, as do most programs. -->
               <useModulePath>false</useModulePath>
             </configuration>
           </execution>

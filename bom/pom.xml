@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- No parent: whoever imports this is not to get the versions of the server's libraries. -->
+  <!-- No parent: importing this BOM must not pin the versions of the server's libraries. -->
   <groupId>io.quorate</groupId>
   <artifactId>quorate-bom</artifactId>
   <version>0.3.0</version>

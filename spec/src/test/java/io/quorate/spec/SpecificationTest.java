@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>The tables in the README match TLC's results.
  */
+@Tag("slow")
 class SpecificationTest {
     private static final Path SPECIFICATIONS = Path.of("").toAbsolutePath();
     /** The losses of {@code Healing.tla}, in the order of the README's columns. */

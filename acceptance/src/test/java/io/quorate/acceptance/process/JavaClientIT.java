@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /** The Java client against a cluster of processes, one of which is killed. */
+@Tag("quick")
 class JavaClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Bytes COUNTER = Bytes.utf8("java-client-count");

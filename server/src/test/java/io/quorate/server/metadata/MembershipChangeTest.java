@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adding and removing controllers in a running group, and recovery from quorum loss. */
+@Tag("slow")
 class MembershipChangeTest {
     private static final long SNAPSHOT_EVERY_ENTRIES = 4;
     private static final int ELECTION_TIMEOUT_MILLIS = 1_000;

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Controllers that restart with addresses that differ from those in the log. */
+@Tag("slow")
 class MovedControllersTest {
     private static final long RARELY = 1_000_000;
 

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files in a controller's directory, the startup checks on them, and cleanup on close. */
+@Tag("slow")
 class RatisMetadataDirectoryTest {
     private static final long RARELY = 1_000_000;
 

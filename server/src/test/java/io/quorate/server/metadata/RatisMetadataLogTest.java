@@ -1,8 +1,10 @@
 package io.quorate.server.metadata;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class RatisMetadataLogTest extends MetadataLogContract {
     @TempDir
     private Path directory;
