@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The ways through the code in ARCHITECTURE.md lead somewhere: every class, method and package that it names exists. */
+/** Checks that every class, method and package named in ARCHITECTURE.md exists. */
 class ArchitecturePageTest {
     private static final Path PAGE = Path.of("../ARCHITECTURE.md");
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");

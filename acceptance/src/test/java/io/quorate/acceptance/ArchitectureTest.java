@@ -21,7 +21,7 @@ import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Watch;
 import org.junit.jupiter.api.Test;
 
-/** The arrows between the modules and between the adapters of the server. */
+/** Checks the dependencies between the modules, and between the server's adapters. */
 class ArchitectureTest {
 
     static final JavaClasses PRODUCT = new ClassFileImporter()
@@ -29,7 +29,7 @@ class ArchitectureTest {
             .importPackages("io.quorate");
 
     @Test
-    void theClassesOfEveryModuleAreLookedAt() {
+    void everyModuleIsScanned() {
         assertThat(PRODUCT)
                 .extracting(JavaClass::getPackageName)
                 .contains(
@@ -42,21 +42,21 @@ class ArchitectureTest {
     }
 
     @Test
-    void apiUsesTheJdkAlone() {
+    void apiDependsOnlyOnTheJdk() {
         onlyUses("io.quorate.api..")
-                .because("clients and servers share it, so it brings nothing along")
+                .because("clients and servers share it, so it must have no dependencies")
                 .check(PRODUCT);
     }
 
     @Test
-    void clientUsesApiAlone() {
+    void clientDependsOnlyOnApi() {
         onlyUses("io.quorate.client..", "io.quorate.api..", "javax.net.ssl..")
-                .because("whoever takes the client takes the JDK and nothing else with it")
+                .because("the client must not add dependencies to an application")
                 .check(PRODUCT);
     }
 
     @Test
-    void theRoomsOfTheClientDoNotKnowIt() {
+    void clientInternalsDoNotDependOnThePublicPackage() {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.client.*")
@@ -67,26 +67,26 @@ class ArchitectureTest {
                         QuorateClientBuilder.class,
                         Listing.class,
                         Watch.class))
-                .because("the client is put together from the rooms: take what is needed as a constructor argument")
+                .because("the public package assembles the internal ones: use a constructor argument")
                 .check(PRODUCT);
     }
 
     @Test
-    void coreUsesApiAlone() {
+    void coreDependsOnlyOnApi() {
         onlyUses("io.quorate.core..", "io.quorate.api..")
-                .because("adapters in server speak to libraries; the core answers effects")
+                .because("only the adapters in server use libraries; the core returns effects")
                 .check(PRODUCT);
     }
 
     @Test
-    void simulationUsesCoreAlone() {
+    void simulationDependsOnlyOnCore() {
         onlyUses("io.quorate.simulation..", "io.quorate.core..", "io.quorate.api..")
-                .because("it runs the core itself; what it needs of the server belongs into the core")
+                .because("it runs the production core; move the logic that it needs from server to core")
                 .check(PRODUCT);
     }
 
     @Test
-    void serverKnowsNeitherItsCommandLineNorItsClientNorTheSimulation() {
+    void serverDoesNotDependOnCliClientOrSimulation() {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.server..")
@@ -98,12 +98,11 @@ class ArchitectureTest {
     }
 
     /**
-     * Everything directly in {@code io.quorate.server} and in {@code wiring} puts the adapters together; {@code text}
-     * touches nothing, it reads what several of them are given, and {@code fault} and {@code files} stand for the machine
-     * under them.
+     * The classes in {@code io.quorate.server} and {@code wiring} assemble the adapters. {@code text} holds shared
+     * parsers without I/O, and {@code fault} and {@code files} are the operating system layer below the adapters.
      */
     @Test
-    void adaptersDoNotKnowEachOther() {
+    void adaptersDoNotDependOnEachOther() {
         slices().matching("io.quorate.server.(*)..")
                 .should()
                 .notDependOnEachOther()
@@ -118,7 +117,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void adaptersDoNotKnowTheirWiring() {
+    void adaptersDoNotDependOnWiring() {
         noClasses()
                 .that(resideInAPackage("io.quorate.server.."))
                 .and()

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** The types and methods that one Java file declares, as the compiler's parser sees them. */
 record ParsedSource(String path, List<Declaration> types, List<Declaration> methods) {
 
-    /** A type or a method: its name, the line where it begins and how many lines it takes, comments before it apart. */
+    /** A type or a method, with its first line and its length in lines, excluding its doc comment. */
     record Declaration(String name, long line, long lineCount) {}
 
-    /** Parses all files in one go, which takes a tenth of the time of one by one; the answer is in their order. */
+    /** Parses all files in one compiler task, which is ten times faster than one each. Preserves their order. */
     static List<ParsedSource> of(List<SourceFile> files) {
         if (files.isEmpty()) {
             return List.of();

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What keeps the core pure, so that the same input gives the same run every time: each ban names what to do instead. */
+/** Keeps the core deterministic. Each rule names the alternative to the API that it bans. */
 class PureCoreTest {
 
     /** Classes that may build a hash table: they only look keys up, or sort what they iterated over. */
@@ -39,7 +39,7 @@ class PureCoreTest {
     private static final int PARAMETERS_OF_ONE_ELEMENT_SET = 1;
 
     @Test
-    void timeIsAnArgument() {
+    void coreReadsNoClock() {
         check(core().should()
                 .dependOnClassesThat(named("java.time.Clock", "java.time.InstantSource"))
                 .orShould()
@@ -50,7 +50,7 @@ class PureCoreTest {
     }
 
     @Test
-    void nothingRunsBesideTheOwner() {
+    void coreStartsNoThreads() {
         check(core().should()
                 .dependOnClassesThat(resideInAnyPackage("java.util.concurrent..")
                         .and(DescribedPredicate.not(named("java.util.concurrent.TimeUnit"))))
@@ -58,22 +58,22 @@ class PureCoreTest {
                 .dependOnClassesThat(named("java.lang.Thread", "java.lang.ThreadLocal", "java.util.Timer"))
                 .orShould()
                 .accessTargetWhere(member("java.util.", "parallel", "parallelStream"))
-                .because("one owner drives the core: answer an effect, and an adapter in server runs it"));
+                .because("the core is single-threaded: return an effect for an adapter to run"));
     }
 
     @Test
-    void nothingIsLocked() {
+    void coreUsesNoLocks() {
         check(noMethods()
                 .that()
                 .areDeclaredInClassesThat()
                 .resideInAPackage("io.quorate.core..")
                 .should()
                 .haveModifier(JavaModifier.SYNCHRONIZED)
-                .because("one owner drives the core, so there is nothing to lock"));
+                .because("the core is single-threaded, so there is nothing to lock"));
     }
 
     @Test
-    void chanceIsAnArgument() {
+    void coreUsesNoRandomness() {
         check(core().should()
                 .dependOnClassesThat(resideInAnyPackage("java.util.random.."))
                 .orShould()
@@ -88,19 +88,19 @@ class PureCoreTest {
                 .accessTargetWhere(member("java.util.Collections", "shuffle"))
                 .orShould()
                 .accessTargetWhere(member("java.lang.System", "identityHashCode"))
-                .because("chance is an argument: take the number or the identity from the input"));
+                .because("randomness is an argument: take the number or the ID from the input"));
     }
 
     @Test
-    void nothingIsReadOrWritten() {
+    void coreDoesNoIo() {
         check(core().should()
                 .dependOnClassesThat(resideInAnyPackage(
                         "java.io..", "java.net..", "java.nio.file..", "java.nio.channels..", "javax.net.."))
-                .because("the core does no I/O: answer an effect, and an adapter in server does it"));
+                .because("the core does no I/O: return an effect for an adapter to run"));
     }
 
     @Test
-    void nothingIsLogged() {
+    void coreDoesNotLog() {
         check(core().should()
                 .dependOnClassesThat(resideInAnyPackage("org.slf4j..", "java.util.logging.."))
                 .orShould()
@@ -118,7 +118,7 @@ class PureCoreTest {
     }
 
     @Test
-    void everyOrderIsTheSameInEveryRun() {
+    void iterationOrderIsDeterministic() {
         check(core().should()
                 .accessTargetWhere(BUILDS_A_HASH_TABLE)
                 .because("its order differs between runs: use a LinkedHashMap, TreeMap, LinkedHashSet or TreeSet,"
@@ -126,11 +126,11 @@ class PureCoreTest {
     }
 
     @Test
-    void noOrderIsSalted() {
+    void noCollectionHasARandomizedOrder() {
         check(core().should()
                 .accessTargetWhere(BUILDS_A_SALTED_COLLECTION)
-                .because("its order is salted anew in every run: use List.copyOf, or Collections.unmodifiable… around"
-                        + " a LinkedHashMap, TreeMap, LinkedHashSet or TreeSet, or collect into one of them"));
+                .because("its order is randomized in every run: use List.copyOf, or Collections.unmodifiable…"
+                        + " around a LinkedHashMap, TreeMap, LinkedHashSet or TreeSet, or collect into one of them"));
     }
 
     private static final DescribedPredicate<JavaAccess<?>> BUILDS_A_HASH_TABLE = access(

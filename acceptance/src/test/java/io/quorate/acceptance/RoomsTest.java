@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** That a reader sees a package at a glance: it is small, stands in an order, and has no large circle of classes. */
+/** Checks that packages are small and layered, and that dependency cycles between classes are short. */
 class RoomsTest {
     private static final int MAX_FILES = 30;
     private static final int MAX_CIRCLE = 10;
@@ -25,7 +25,7 @@ class RoomsTest {
     /** Packages that say in their package-info why they are larger. */
     private static final Set<String> LARGER = Set.of("io.quorate.api");
 
-    /** Each room of a part, "." for the part's own package, uses only those before it. */
+    /** The layers of each package tree, lowest first. "." is the root package of the tree. */
     private static final Map<String, String> ORDERS = Map.ofEntries(
             Map.entry("client", "json http timing protocol routing call stream"),
             Map.entry(
@@ -46,7 +46,7 @@ class RoomsTest {
 
     private static final Map<String, Set<String>> USES = uses();
 
-    /** By name of each top-level class of the product, those that it refers to. */
+    /** The dependencies of each top-level production class, by name. */
     private static Map<String, Set<String>> uses() {
         Map<String, Set<String>> uses = new TreeMap<>();
         for (JavaClass each : ArchitectureTest.PRODUCT) {
@@ -73,19 +73,19 @@ class RoomsTest {
     }
 
     @Test
-    void aPackageIsSeenAtAGlance() {
+    void packagesAreSmall() {
         Map<String, Long> files = USES.keySet().stream()
                 .filter(name -> !LARGER.contains(packageOf(name)))
                 .collect(Collectors.groupingBy(RoomsTest::packageOf, TreeMap::new, Collectors.counting()));
 
         assertThat(files)
                 .allSatisfy((room, count) -> assertThat(count)
-                        .as("%s: give it rooms with names, or fewer files", room)
+                        .as("%s: split it into subpackages", room)
                         .isLessThanOrEqualTo(MAX_FILES));
     }
 
     @Test
-    void eachRoomUsesOnlyThoseBeforeIt() {
+    void packagesDependOnlyOnLowerLayers() {
         Set<String> packages = USES.keySet().stream().map(RoomsTest::packageOf).collect(Collectors.toSet());
         ORDERS.forEach((name, order) -> {
             String part = "io.quorate." + name;
@@ -93,7 +93,7 @@ class RoomsTest {
                     .map(room -> room.equals(".") ? part : part + '.' + room)
                     .toList();
             assertThat(packages.stream().filter(each -> each.startsWith(part + '.')))
-                    .as("rooms that have a place in the order")
+                    .as("packages that are assigned to a layer")
                     .isSubsetOf(rooms);
             assertThat(back(rooms)).isEmpty();
         });
@@ -109,7 +109,7 @@ class RoomsTest {
     }
 
     @Test
-    void fewClassesReferToEachOtherInACircle() {
+    void dependencyCyclesAreShort() {
         assertThat(new Circles().found).allSatisfy(circle -> assertThat(circle).hasSizeLessThanOrEqualTo(MAX_CIRCLE));
     }
 

@@ -81,6 +81,6 @@ record SourceFile(String path, String text) {
                 return candidate;
             }
         }
-        throw new IllegalStateException("No folder above " + folder + " holds acceptance/pom.xml");
+        throw new IllegalStateException("No directory above " + folder + " contains acceptance/pom.xml");
     }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rules of tidiness that every source file keeps; each answers the places where one is broken. */
+/** The conventions for source files. Each rule returns its violations. */
 final class TidyRules {
 
     static final int MAX_METHOD_LINES = 60;
@@ -20,13 +20,13 @@ final class TidyRules {
     private static final Predicate<SourceFile> TEST = JAVA.and(SourceFile::isTest);
     private static final Predicate<SourceFile> OUTSIDE_CLI = JAVA.and(file -> !"cli".equals(file.module()));
 
-    /** Text that has no place in a finished file, split so that this file does not hold it. */
+    /** Text that must not be committed. The literals are split so that this file does not match them. */
     private static final List<Leftover> LEFTOVERS = List.of(
             new Leftover("\\b(TO" + "DO|FIX" + "ME|XX" + "X|HA" + "CK)\\b", file -> true, "do it now or open an issue"),
-            new Leftover("\\.print" + "StackTrace\\(", JAVA, "log it, or answer it as a value"),
+            new Leftover("\\.print" + "StackTrace\\(", JAVA, "log it, or return it as a value"),
             new Leftover("System\\.(out|err)\\.print", OUTSIDE_CLI, "log it, or let the command line print it"),
-            new Leftover("Thread\\.sleep|TimeUnit\\.\\w+\\.sleep", TEST, "wait for a condition, with a bound"),
-            new Leftover("@Dis" + "abled\\b", TEST, "mend the test or remove it"),
+            new Leftover("Thread\\.sleep|TimeUnit\\.\\w+\\.sleep", TEST, "wait for a condition, with a timeout"),
+            new Leftover("@Dis" + "abled\\b", TEST, "fix the test or remove it"),
             new Leftover("\\bAssum" + "ptions\\b|\\bassum(e|ing)T\\w+\\(", TEST, "fail and say what is missing"),
             new Leftover("\\bconsole\\.log\\b|\\bdebugger\\b", SCRIPT, "show it on the page, or remove it"));
 
@@ -50,7 +50,7 @@ final class TidyRules {
         for (ParsedSource file : ParsedSource.of(javaFiles(files))) {
             for (ParsedSource.Declaration method : file.methods()) {
                 if (method.lineCount() > MAX_METHOD_LINES) {
-                    broken.add("%s:%d %s has %d lines: look for the second idea in it"
+                    broken.add("%s:%d %s has %d lines: split it"
                             .formatted(file.path(), method.line(), method.name(), method.lineCount()));
                 }
             }
@@ -63,8 +63,7 @@ final class TidyRules {
         for (ParsedSource file : ParsedSource.of(javaFiles(files))) {
             for (ParsedSource.Declaration type : file.types()) {
                 if (VAGUE_NAME.matcher(type.name()).matches()) {
-                    broken.add("%s:%d %s: name it after what it is in the domain"
-                            .formatted(file.path(), type.line(), type.name()));
+                    broken.add("%s:%d %s: name it after what it does".formatted(file.path(), type.line(), type.name()));
                 }
             }
         }
@@ -88,8 +87,8 @@ final class TidyRules {
     }
 
     /**
-     * A package is marked once in its module: tests that share it with the main sources need no second mark. The
-     * description of a module is in no package.
+     * A package needs one annotation per module, shared by its main and test sources. A module descriptor is in no
+     * package.
      */
     static List<String> unmarkedPackages(List<SourceFile> files) {
         var marked = javaFiles(files).stream()

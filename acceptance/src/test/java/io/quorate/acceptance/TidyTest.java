@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What every source file of the project keeps, and that the rules see a file that does not. */
+/** Checks the conventions in every source file, and that each rule detects a violation. */
 class TidyTest {
 
     private static final List<SourceFile> FILES = SourceFile.all();
 
     @Test
-    void theSourcesOfEveryModuleAreLookedAt() {
+    void everyModuleIsScanned() {
         assertThat(FILES)
                 .extracting(SourceFile::module)
                 .contains("api", "client", "core", "server", "simulation", "cli", "acceptance", "benchmarks");
@@ -23,12 +23,12 @@ class TidyTest {
     }
 
     @Test
-    void nothingIsLeftOver() {
+    void noFileHasForbiddenText() {
         assertThat(TidyRules.leftovers(FILES)).isEmpty();
     }
 
     @Test
-    void typesAreNamedAfterWhatTheyAre() {
+    void typeNamesAreNotVague() {
         assertThat(TidyRules.vagueNames(FILES)).isEmpty();
     }
 
@@ -38,16 +38,15 @@ class TidyTest {
     }
 
     @Test
-    void aMethodOfOneLineTooManyIsSeenAndItsCommentDoesNotCount() {
+    void aMethodOneLineOverTheLimitIsReportedAndItsCommentDoesNotCount() {
         assertThat(TidyRules.longMethods(List.of(method(TidyRules.MAX_METHOD_LINES))))
                 .isEmpty();
         assertThat(TidyRules.longMethods(List.of(method(TidyRules.MAX_METHOD_LINES + 1))))
-                .containsExactly("core/src/main/java/io/quorate/core/A.java:4 long_ has 61 lines:"
-                        + " look for the second idea in it");
+                .containsExactly("core/src/main/java/io/quorate/core/A.java:4 long_ has 61 lines: split it");
     }
 
     @Test
-    void aVagueNameIsSeenInNestedTypesToo() {
+    void aVagueNameIsReportedInNestedTypes() {
         assertThat(TidyRules.vagueNames(List.of(main("class Log { record KeyUtils() {} }"))))
                 .hasSize(1);
         assertThat(TidyRules.vagueNames(List.of(main("class Database { interface Utility {} }"))))
@@ -55,7 +54,7 @@ class TidyTest {
     }
 
     @Test
-    void leftoversAreSeenWhereTheyAreForbidden() {
+    void forbiddenTextIsReported() {
         String sleep = "Thread" + ".sleep(1);";
         String print = "System" + ".out.println();";
         assertThat(TidyRules.leftovers(List.of(main("// TO" + "DO later")))).hasSize(1);
@@ -69,7 +68,7 @@ class TidyTest {
     }
 
     @Test
-    void aPackageWithoutItsMarkIsSeen() {
+    void aPackageWithoutNullMarkedIsReported() {
         SourceFile mark = new SourceFile("core/src/main/java/io/quorate/core/package-info.java", "@NullMarked\n");
         assertThat(TidyRules.unmarkedPackages(List.of(main("class A {}")))).hasSize(1);
         assertThat(TidyRules.unmarkedPackages(List.of(mark, main("class A {}"), test("class B {}"))))

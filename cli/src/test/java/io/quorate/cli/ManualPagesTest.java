@@ -24,7 +24,7 @@ class ManualPagesTest {
     private static final Pattern NOT_IN_ANCHORS = Pattern.compile("[^\\p{L}\\p{N} _-]");
 
     @Test
-    void everyLinkLeadsToAFileAndAHeading() throws IOException {
+    void everyLinkResolvesToAFileAndAHeading() throws IOException {
         List<String> broken = new ArrayList<>();
         for (Path page : pages()) {
             for (String link : found(LINK, page)) {
@@ -42,7 +42,7 @@ class ManualPagesTest {
         return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));
     }
 
-    /** As GitHub makes them of headings. */
+    /** Returns the anchors that GitHub generates for the page's headings. */
     private static Set<String> anchors(Path page) throws IOException {
         return found(HEADING, page).stream()
                 .map(heading -> NOT_IN_ANCHORS
