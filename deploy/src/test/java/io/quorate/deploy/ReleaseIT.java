@@ -82,7 +82,8 @@ class ReleaseIT {
 
     private static String block(String page, String language) throws IOException {
         return Files.readString(ROOT.resolve("docs").resolve(page))
-                .split("```" + language + "\n", 2)[1]
+                // A Java block without imports is a fragment, not a program.
+                .split("```" + language + "\n(?=<|import )", 2)[1]
                 .split("```", 2)[0];
     }
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The section "On servers" of {@code docs/security.md}, run as it is written, on free ports. */
+/** The section "Securing a production cluster" of {@code docs/security.md}, run as it is written, on free ports. */
 class SecureServersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Pattern BLOCK = Pattern.compile("(?s)```bash\n(.*?)```");
@@ -68,7 +68,7 @@ class SecureServersIT {
 
     private List<String> steps() throws IOException {
         String section = Files.readString(Path.of("../docs/security.md"))
-                .split("\n## On servers\n", 2)[1]
+                .split("\n## Securing a production cluster\n", 2)[1]
                 .split("\n## ", 2)[0];
         return BLOCK.matcher(section.replace(":8000", ":" + port))
                 .results()
