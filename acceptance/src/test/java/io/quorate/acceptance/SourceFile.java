@@ -15,7 +15,7 @@ import java.util.Set;
 /** One Java or JavaScript file of the project, its path relative to the root and with forward slashes. */
 record SourceFile(String path, String text) {
 
-    private static final Set<String> FOLDERS_OF_OTHERS = Set.of("target", "vendor", "node_modules", "quorate-data");
+    private static final Set<String> DIRECTORYS_OF_OTHERS = Set.of("target", "vendor", "node_modules", "quorate-data");
 
     /** Every source file under the project's root, in the order of their paths. */
     static List<SourceFile> all() {
@@ -24,8 +24,8 @@ record SourceFile(String path, String text) {
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
                 @Override
-                public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                    return isOurs(root, folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                    return isOurs(root, directory) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
                 }
 
                 @Override
@@ -53,7 +53,7 @@ record SourceFile(String path, String text) {
         return path.substring(0, Math.max(0, path.indexOf('/')));
     }
 
-    String folder() {
+    String directory() {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
@@ -69,18 +69,18 @@ record SourceFile(String path, String text) {
         return path.contains("/src/test/");
     }
 
-    private static boolean isOurs(Path root, Path folder) {
-        String name = folder.getFileName().toString();
-        return folder.equals(root) || (!name.startsWith(".") && !FOLDERS_OF_OTHERS.contains(name));
+    private static boolean isOurs(Path root, Path directory) {
+        String name = directory.getFileName().toString();
+        return directory.equals(root) || (!name.startsWith(".") && !DIRECTORYS_OF_OTHERS.contains(name));
     }
 
     private static Path projectRoot() {
-        Path folder = Path.of("").toAbsolutePath();
-        for (Path candidate = folder; candidate != null; candidate = candidate.getParent()) {
+        Path directory = Path.of("").toAbsolutePath();
+        for (Path candidate = directory; candidate != null; candidate = candidate.getParent()) {
             if (Files.exists(candidate.resolve("acceptance/pom.xml"))) {
                 return candidate;
             }
         }
-        throw new IllegalStateException("No directory above " + folder + " contains acceptance/pom.xml");
+        throw new IllegalStateException("No directory above " + directory + " contains acceptance/pom.xml");
     }
 }

@@ -77,7 +77,7 @@ public final class LoopbackStore implements AutoCloseable {
             OutputStream out = connection.getOutputStream();
             List<String> words = command(in);
             while (!words.isEmpty() && commands.incrementAndGet() <= lastCommand) {
-                out.write(answer(words).getBytes(StandardCharsets.US_ASCII));
+                out.write(response(words).getBytes(StandardCharsets.US_ASCII));
                 words = command(in);
             }
         } catch (IOException gone) {
@@ -85,7 +85,7 @@ public final class LoopbackStore implements AutoCloseable {
         }
     }
 
-    private String answer(List<String> words) {
+    private String response(List<String> words) {
         String key = words.get(1);
         if (words.getFirst().equals("SET")) {
             if (!key.equals(forgotten)) {

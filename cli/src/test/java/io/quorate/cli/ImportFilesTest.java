@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init")
 class ImportFilesTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @AutoClose
     private final StoringWorker worker = new StoringWorker();
@@ -40,7 +40,7 @@ class ImportFilesTest {
     ImportFilesTest() throws IOException {}
 
     private int run(String verb, byte[] content, String... options) throws IOException {
-        String file = Files.write(folder.resolve("in"), content).toString();
+        String file = Files.write(directory.resolve("in"), content).toString();
         String address = verb.equals("batch") ? "--worker" : "--controller";
         return command.run(new String[] {verb, file, address, worker.address()}, options);
     }

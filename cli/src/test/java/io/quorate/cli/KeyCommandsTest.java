@@ -30,7 +30,7 @@ class KeyCommandsTest {
     private static final Map<String, String> REVISION = Map.of("Quorate-Revision", "7-41");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final CommandRun command = new CommandRun();
     private final StringWriter errors = command.errors;
@@ -144,8 +144,8 @@ class KeyCommandsTest {
 
     @Test
     void aFileIsStoredAndReadByteForByte() throws IOException {
-        Path in = Files.write(folder.resolve("in"), new byte[] {'a', 0, '\n'});
-        Path out = folder.resolve("out");
+        Path in = Files.write(directory.resolve("in"), new byte[] {'a', 0, '\n'});
+        Path out = directory.resolve("out");
         respondWith(201, REVISION, WRITTEN);
 
         assertThat(run("put", "k", "--file", in.toString(), "--content-type", "text/x"))
@@ -166,7 +166,8 @@ class KeyCommandsTest {
     void putRequiresExactlyOneValueSource() {
         assertThat(run("put", "k")).isEqualTo(ExitCode.USAGE);
         assertThat(run("put", "k", "v", "--file", "f")).isEqualTo(ExitCode.USAGE);
-        assertThat(run("put", "k", "--file", folder.resolve("none").toString())).isEqualTo(ExitCode.USAGE);
+        assertThat(run("put", "k", "--file", directory.resolve("none").toString()))
+                .isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().lines()).hasSize(3).last().asString().contains("cannot be read");
         assertThat(requests).isEmpty();
     }

@@ -36,13 +36,13 @@ class MultiKeyCommandsTest {
     private static final String APPLIED = "{\"status\":201,\"revision\":\"7-41\",\"existed\":false}";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final CommandRun command = new CommandRun();
     private final StringWriter errors = command.errors;
     private final StringWriter printed = command.printed;
     private final List<String> requests = new ArrayList<>();
-    private final Deque<Response> answers = new ArrayDeque<>();
+    private final Deque<Response> responses = new ArrayDeque<>();
     private HttpServer worker;
     private volatile long responseDelayMillis;
 
@@ -51,20 +51,20 @@ class MultiKeyCommandsTest {
     @BeforeEach
     void startWorker() throws IOException {
         worker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        worker.createContext("/kv", this::answer);
-        worker.createContext("/batch", this::answer);
+        worker.createContext("/kv", this::response);
+        worker.createContext("/batch", this::response);
         worker.start();
     }
 
     /** Sends the scripted responses, repeating the last one. */
-    private void answer(HttpExchange exchange) throws IOException {
+    private void response(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                 + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         pause();
-        Response answer = answers.size() > 1 ? answers.removeFirst() : answers.getFirst();
-        byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
+        Response response = responses.size() > 1 ? responses.removeFirst() : responses.getFirst();
+        byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Quorate-Revision", "7-41");
-        exchange.sendResponseHeaders(answer.status(), body.length);
+        exchange.sendResponseHeaders(response.status(), body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }
@@ -81,8 +81,8 @@ class MultiKeyCommandsTest {
         worker.stop(0);
     }
 
-    private void answers(int status, String body) {
-        answers.add(new Response(status, body));
+    private void responses(int status, String body) {
+        responses.add(new Response(status, body));
     }
 
     private static String problem(String type, String outcome) {
@@ -100,15 +100,15 @@ class MultiKeyCommandsTest {
     }
 
     private int batch(String content, String... more) throws IOException {
-        Path file = Files.writeString(folder.resolve("items"), content);
+        Path file = Files.writeString(directory.resolve("items"), content);
         return run(Stream.concat(Stream.of("batch", file.toString()), Stream.of(more))
                 .toArray(String[]::new));
     }
 
     @Test
     void scanListsKeysPageByPage() {
-        answers(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
-        answers(200, PAGE);
+        responses(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
+        responses(200, PAGE);
 
         assertThat(run("scan", "p/", "--values", "--limit", "3")).isZero();
         assertThat(printed.toString().lines()).containsExactly("a\t1", "base64:/wA=\tbase64:/w==", "a\t1");
@@ -120,7 +120,7 @@ class MultiKeyCommandsTest {
 
     @Test
     void scanPrintsTheSameJsonAsTheHttpApi() {
-        answers(200, PAGE);
+        responses(200, PAGE);
 
         assertThat(run("scan", "--values", "-o", "json")).isZero();
         assertThat(items(printed.toString().lines().toArray(String[]::new))).isEqualTo(PAGE);
@@ -128,7 +128,7 @@ class MultiKeyCommandsTest {
 
     @Test
     void scanCounts() {
-        answers(200, "{\"count\":12}");
+        responses(200, "{\"count\":12}");
 
         assertThat(run("scan", "--count", "p/")).isZero();
         assertThat(run("scan", "--count", "-o", "json")).isZero();
@@ -139,7 +139,7 @@ class MultiKeyCommandsTest {
     @Test
     void aCountHasALongerTimeout() {
         responseDelayMillis = 2_800;
-        answers(200, "{\"count\":12}");
+        responses(200, "{\"count\":12}");
 
         assertThat(run("scan", "--count")).isZero();
         assertThat(requests).hasSize(1);
@@ -156,7 +156,7 @@ class MultiKeyCommandsTest {
     @Test
     void scanPrintsEachKeyOnOneLineWithoutControlCharacters() {
         String hostile = "{\"items\":[{\"key\":\"a\\nb\\u001b[2J\",\"value\":\"x\\r\\ty\",\"revision\":\"7-41\"}]}";
-        answers(200, hostile);
+        responses(200, hostile);
 
         assertThat(run("scan", "--values")).isZero();
         assertThat(printed.toString().lines()).containsExactly("a·b·[2J\tx··y");
@@ -167,8 +167,8 @@ class MultiKeyCommandsTest {
 
     @Test
     void aFailedScanPrintsTheRemainingLimit() {
-        answers(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
-        answers(400, problem("bad-request", "not_applied"));
+        responses(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
+        responses(400, problem("bad-request", "not_applied"));
 
         assertThat(run("scan", "p/", "--limit", "5")).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString()).startsWith("Continue with: quorate scan --from c1 --limit 3 p/ --worker ");
@@ -176,8 +176,8 @@ class MultiKeyCommandsTest {
 
     @Test
     void aFailedScanPrintsTheResumeCommand() {
-        answers(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
-        answers(400, problem("bad-request", "not_applied"));
+        responses(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
+        responses(400, problem("bad-request", "not_applied"));
 
         assertThat(run("scan", "p/")).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().lines())
@@ -191,7 +191,7 @@ class MultiKeyCommandsTest {
     @Test
     void batchCombinesLinesAndPrintsEachOutcome() throws IOException {
         String found = "{\"status\":200,\"key\":\"e\",\"value\":\"x\\ny\",\"revision\":\"7-1\"}";
-        answers(200, items(APPLIED, APPLIED.replace("}", ",\"value\":\"12\"}"), found));
+        responses(200, items(APPLIED, APPLIED.replace("}", ",\"value\":\"12\"}"), found));
 
         assertThat(batch("""
                         {"op":"put","key":"a","value":{"b":1.50},"ttl":30,"ifNoneMatch":"*"}
@@ -210,7 +210,7 @@ class MultiKeyCommandsTest {
 
     @Test
     void batchExitsWithTheCodeOfTheFirstFailedItem() throws IOException {
-        answers(
+        responses(
                 200,
                 items(
                         APPLIED,
@@ -236,12 +236,12 @@ class MultiKeyCommandsTest {
     @Test
     void aBatchBodyIsSentAsOneRequest() throws IOException {
         String body = "{\n \"atomic\": true, \"items\": [{\"op\":\"add\",\"key\":\"{t}a\",\"add\":1}]}";
-        answers(200, "{\"revision\":\"7-41\",\"items\":[{\"key\":\"{t}a\",\"existed\":true,\"value\":\"3\"}]}");
+        responses(200, "{\"revision\":\"7-41\",\"items\":[{\"key\":\"{t}a\",\"existed\":true,\"value\":\"3\"}]}");
 
         assertThat(batch(body, "--idempotency-key", "mine")).isZero();
         assertThat(printed.toString().lines()).containsExactly("add\t{t}a\tapplied\t3\t7-41");
-        answers.clear();
-        answers(412, problem("condition-failed", "not_applied").replace("}", ",\"item\":0}"));
+        responses.clear();
+        responses(412, problem("condition-failed", "not_applied").replace("}", ",\"item\":0}"));
         assertThat(batch(body)).isEqualTo(5);
         assertThat(requests.getLast())
                 .isEqualTo(
@@ -252,8 +252,8 @@ class MultiKeyCommandsTest {
     @Test
     void itemsAreSentInBatchesUntilOneIsUnavailable() throws IOException {
         String line = "{\"op\":\"delete\",\"key\":\"a\"}\n";
-        answers(200, items(IntStream.range(0, 128).mapToObj(_ -> APPLIED).toArray(String[]::new)));
-        answers(200, items(APPLIED, problem("no-quorum", "not_applied")));
+        responses(200, items(IntStream.range(0, 128).mapToObj(_ -> APPLIED).toArray(String[]::new)));
+        responses(200, items(APPLIED, problem("no-quorum", "not_applied")));
 
         assertThat(batch(line.repeat(128 + 2) + "{\"items\":[" + line + "]}")).isEqualTo(6);
         assertThat(requests).hasSize(2);
@@ -312,7 +312,7 @@ class MultiKeyCommandsTest {
 
     @Test
     void aConditionAcceptsQuotedAndUnquotedRevisions() throws IOException {
-        answers(200, items(APPLIED));
+        responses(200, items(APPLIED));
 
         assertThat(batch("{\"op\":\"delete\",\"key\":\"a\",\"ifMatch\":\"7-41, \\\"7-42\\\"\"}"))
                 .isZero();
@@ -321,7 +321,7 @@ class MultiKeyCommandsTest {
 
     @Test
     void errorsQuoteTheFileOrAddressAsGiven() {
-        String none = folder.resolve("missing.json").toString();
+        String none = directory.resolve("missing.json").toString();
         assertThat(run("batch", none)).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().strip()).isEqualTo(none + " cannot be read: NoSuchFile (" + none + ").");
 

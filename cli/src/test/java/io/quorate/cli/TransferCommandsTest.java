@@ -26,7 +26,7 @@ class TransferCommandsTest {
     private static final String LINE = "{\"key\":\"a\",\"value\":\"1\",\"revision\":\"7-41\"}\n";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final CommandRun command = new CommandRun();
     private final StringWriter errors = command.errors;
@@ -43,17 +43,17 @@ class TransferCommandsTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         address = "http://127.0.0.1:" + server.getAddress().getPort();
         server.createContext("/map", exchange -> StoringWorker.respond(exchange, 200, StoringWorker.map("c", address)));
-        server.createContext("/kv", exchange -> answer(exchange, status, page));
+        server.createContext("/kv", exchange -> response(exchange, status, page));
         server.createContext(
-                "/ui/api/keys", exchange -> answer(exchange, 200, "{\"keys\":[\"a\\nb\",{\"keyBase64\":\"/w==\"}]}"));
+                "/ui/api/keys", exchange -> response(exchange, 200, "{\"keys\":[\"a\\nb\",{\"keyBase64\":\"/w==\"}]}"));
         server.createContext(
                 "/ui/api/kv",
-                exchange -> answer(
+                exchange -> response(
                         exchange,
                         200,
                         "{\"items\":[{\"key\":\"a\\n"
                                 + "b\",\"revision\":\"7-1\"},{\"keyBase64\":\"/w==\",\"revision\":\"7-2\"}]}"));
-        server.createContext("/batch", exchange -> answer(exchange, status, batch));
+        server.createContext("/batch", exchange -> response(exchange, status, batch));
         server.start();
     }
 
@@ -62,7 +62,7 @@ class TransferCommandsTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange, int code, String text) throws IOException {
+    private void response(HttpExchange exchange, int code, String text) throws IOException {
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                 + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
@@ -77,7 +77,7 @@ class TransferCommandsTest {
 
     @Test
     void exportFetchesPagesAndPrintsTheKeyCount() throws IOException {
-        Path file = folder.resolve("f");
+        Path file = directory.resolve("f");
 
         assertThat(run("export", file.toString(), "--prefix", "a/b")).isZero();
         assertThat(file).hasContent(LINE);
@@ -85,7 +85,7 @@ class TransferCommandsTest {
         assertThat(printed.toString().strip()).isEqualTo("1 keys written to " + file);
 
         printed.getBuffer().setLength(0);
-        Path out = folder.resolve("d");
+        Path out = directory.resolve("d");
         assertThat(run("export", "--folder", out.toString(), "-o", "json")).isZero();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -116,7 +116,7 @@ class TransferCommandsTest {
 
     @Test
     void importSendsABatchAndPrintsTheCounts() throws IOException {
-        Path file = Files.writeString(folder.resolve("f"), LINE);
+        Path file = Files.writeString(directory.resolve("f"), LINE);
 
         assertThat(run("import", file.toString(), "--prefix-with", "p:", "--if-absent"))
                 .isZero();
@@ -129,7 +129,7 @@ class TransferCommandsTest {
 
         printed.getBuffer().setLength(0);
         Files.writeString(file, "{}");
-        assertThat(run("import", "--folder", folder.toString(), "--dry-run", "-o", "json"))
+        assertThat(run("import", "--folder", directory.toString(), "--dry-run", "-o", "json"))
                 .isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString()).contains("file f: ").contains("listed above");
         assertThat(printed.toString().strip())
@@ -139,7 +139,7 @@ class TransferCommandsTest {
 
     @Test
     void aFailedTransferExitsWithTheCodeOfItsCause() throws IOException {
-        Path file = Files.writeString(folder.resolve("f"), LINE);
+        Path file = Files.writeString(directory.resolve("f"), LINE);
         status = 507;
         batch = "{\"type\":\"urn:quorate:problem:disk-full\",\"detail\":\"Full\",\"outcome\":\"not_applied\"}";
         assertThat(run("import", file.toString())).isEqualTo(8);
@@ -148,14 +148,14 @@ class TransferCommandsTest {
 
         errors.getBuffer().setLength(0);
         page = batch;
-        assertThat(run("export", folder.resolve("g").toString())).isEqualTo(8);
+        assertThat(run("export", directory.resolve("g").toString())).isEqualTo(8);
         assertThat(errors.toString().lines())
                 .containsExactly("0 keys were exported before this error: Full. Continue with --resume.");
     }
 
     @Test
     void invalidArgumentsAreRejectedWithoutARequest() {
-        String none = folder.resolve("none").toString();
+        String none = directory.resolve("none").toString();
         assertThat(run("export")).isEqualTo(ExitCode.USAGE);
         assertThat(run("import", none, "--folder", none)).isEqualTo(ExitCode.USAGE);
         assertThat(run("export", "-", "--resume")).isEqualTo(ExitCode.USAGE);

@@ -18,7 +18,7 @@ class UnavailablePartitionTest {
     private static final String REASON = "Partition 3 has no leader.";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @AutoClose
     private final StoringWorker worker = new StoringWorker();
@@ -49,7 +49,7 @@ class UnavailablePartitionTest {
                 "del-prefix p --yes --controller"
             })
     void theReasonIsShownWhileTheCommandWaits(String line) throws IOException {
-        Path file = Files.writeString(folder.resolve("f"), "key,value\na,1\n");
+        Path file = Files.writeString(directory.resolve("f"), "key,value\na,1\n");
         worker.server.removeContext("/batch");
         worker.server.createContext("/batch", this::rejectUntilReported);
         worker.server.createContext("/kv", this::rejectUntilReported);

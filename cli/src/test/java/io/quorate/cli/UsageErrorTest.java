@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UsageErrorTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final StringWriter errors = new StringWriter();
     private final StringWriter printed = new StringWriter();
@@ -48,7 +48,7 @@ class UsageErrorTest {
     @ParameterizedTest
     @MethodSource("wrongCommandLines")
     void anInvalidSettingExitsWithOneLineAndCode2(String line, String expected) {
-        String data = line.startsWith("up") ? " --data " + folder : "";
+        String data = line.startsWith("up") ? " --data " + directory : "";
 
         assertThat(run(line + data)).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().lines()).singleElement().asString().contains(expected);
@@ -66,7 +66,7 @@ class UsageErrorTest {
             "down", "stop w1", "start w1", "kill w1", "pause w1", "resume w1", "status", "get k", "put k v", "watch"
         }) {
             errors.getBuffer().setLength(0);
-            assertThat(run(verb + " --data " + folder)).isEqualTo(ExitCode.FAILED);
+            assertThat(run(verb + " --data " + directory)).isEqualTo(ExitCode.FAILED);
             assertThat(errors.toString().lines()).singleElement().asString().contains("quorate up");
         }
     }
@@ -76,7 +76,7 @@ class UsageErrorTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort() - 1;
 
-            assertThat(run("up --workers 3 --port " + port + " --data " + folder))
+            assertThat(run("up --workers 3 --port " + port + " --data " + directory))
                     .isEqualTo(ExitCode.FAILED);
             assertThat(errors.toString().lines())
                     .singleElement()
@@ -88,11 +88,11 @@ class UsageErrorTest {
 
     @Test
     void aDataDirectoryOfANewerReleaseIsNotModified() throws IOException {
-        Files.writeString(folder.resolve("cluster.json"), "{\"format\": 9}");
+        Files.writeString(directory.resolve("cluster.json"), "{\"format\": 9}");
 
-        assertThat(run("up --data " + folder)).isEqualTo(ExitCode.FAILED);
+        assertThat(run("up --data " + directory)).isEqualTo(ExitCode.FAILED);
         assertThat(errors.toString().lines()).singleElement().asString().contains("format 9");
-        assertThat(folder.resolve("cluster.json")).hasContent("{\"format\": 9}");
+        assertThat(directory.resolve("cluster.json")).hasContent("{\"format\": 9}");
     }
 
     @Test

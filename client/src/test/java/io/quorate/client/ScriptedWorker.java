@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 public final class ScriptedWorker implements AutoCloseable {
     /** Responds to one request. */
     public interface Step {
-        void answer(HttpExchange exchange) throws IOException;
+        void response(HttpExchange exchange) throws IOException;
     }
 
     record Received(String method, String target, Map<String, List<String>> headers, String body) {
@@ -58,17 +58,17 @@ public final class ScriptedWorker implements AutoCloseable {
             String session = "{\"session\":\"0-7-" + sessions.size() + "\",\"partition\":0,\"idleMillis\":60000}";
             send(exchange, 201, Map.of(), session);
         });
-        server.createContext("/kv", this::answer);
-        server.createContext("/batch", this::answer);
-        server.createContext("/watch", this::answer);
+        server.createContext("/kv", this::response);
+        server.createContext("/batch", this::response);
+        server.createContext("/watch", this::response);
         server.start();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void response(HttpExchange exchange) throws IOException {
         received.add(received(exchange));
         Step step = steps.size() > 1 ? steps.poll() : steps.peek();
         if (step != null) {
-            step.answer(exchange);
+            step.response(exchange);
         }
     }
 

@@ -88,14 +88,14 @@ class WatchTest {
         return ScriptedWorker.with(410, Map.of(), WorkerReplies.problemBody(Problem.POSITION_GONE, "not_applied"));
     }
 
-    private static RecordingSubscriber<WatchEvent> told() {
+    private static RecordingSubscriber<WatchEvent> reported() {
         return new RecordingSubscriber<>(WatchEvent::position);
     }
 
     private RecordingSubscriber<WatchEvent> subscriber() {
-        RecordingSubscriber<WatchEvent> told = told();
-        client.async().watch(ALL).subscribe(told);
-        return told;
+        RecordingSubscriber<WatchEvent> reported = reported();
+        client.async().watch(ALL).subscribe(reported);
+        return reported;
     }
 
     @Test
@@ -152,16 +152,16 @@ class WatchTest {
     @Test
     void aSubscriberReceivesNoMoreThanItRequested() {
         w1.then(lastingAfter(alive(0), deleted(1), deleted(2), deleted(3)));
-        RecordingSubscriber<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> reported = subscriber();
 
-        told.request(2);
-        await("two events").until(() -> told.items.size() == 2);
-        told.request(1);
-        await("a third one").until(() -> told.items.size() == 3);
-        assertThat(told.items).containsExactly("at-0", "at-1", "at-2");
-        told.request(Long.MAX_VALUE);
-        told.request(Long.MAX_VALUE);
-        await("all others").until(() -> told.items.size() > 10);
+        reported.request(2);
+        await("two events").until(() -> reported.items.size() == 2);
+        reported.request(1);
+        await("a third one").until(() -> reported.items.size() == 3);
+        assertThat(reported.items).containsExactly("at-0", "at-1", "at-2");
+        reported.request(Long.MAX_VALUE);
+        reported.request(Long.MAX_VALUE);
+        await("all others").until(() -> reported.items.size() > 10);
     }
 
     @Test
@@ -179,55 +179,55 @@ class WatchTest {
                 }))
                 .then(gone());
         w2.then(gone());
-        RecordingSubscriber<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> reported = subscriber();
 
-        told.request(2);
-        await("two events").until(() -> told.items.size() == 2);
+        reported.request(2);
+        await("two events").until(() -> reported.items.size() == 2);
         await("a worker that is slowed down")
                 .during(Duration.ofMillis(300))
                 .until(() -> writtenBytes.get() < lines * longLine.length() / 2);
-        told.request(Long.MAX_VALUE);
-        await("the rest").until(() -> told.items.size() == lines + 2);
-        assertThat(told.items.getLast()).isEqualTo("at-2");
+        reported.request(Long.MAX_VALUE);
+        await("the rest").until(() -> reported.items.size() == lines + 2);
+        assertThat(reported.items.getLast()).isEqualTo("at-2");
     }
 
     @Test
     void requestingZeroInOnNextSignalsAnError() throws Exception {
         w1.then(lastingAfter(alive(0), deleted(1)));
-        RecordingSubscriber<WatchEvent> told = new RecordingSubscriber<>(WatchEvent::position) {
+        RecordingSubscriber<WatchEvent> reported = new RecordingSubscriber<>(WatchEvent::position) {
             @Override
             public void onNext(WatchEvent event) {
                 super.onNext(event);
                 request(0);
             }
         };
-        client.async().watch(ALL).subscribe(told);
-        told.request(1);
-        assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
-        assertThat(told.items).hasSize(1);
+        client.async().watch(ALL).subscribe(reported);
+        reported.request(1);
+        assertThat(reported.end()).isInstanceOf(IllegalArgumentException.class);
+        assertThat(reported.items).hasSize(1);
     }
 
     @Test
     void cancellingClosesTheConnectionAndStopsAllSignals() throws Exception {
         w1.then(lastingAfter(alive(0)));
-        RecordingSubscriber<WatchEvent> told = subscriber();
-        told.request(1);
-        await("one event").until(() -> told.items.size() == 1);
-        told.subscription.join().cancel();
-        told.subscription.join().cancel();
+        RecordingSubscriber<WatchEvent> reported = subscriber();
+        reported.request(1);
+        await("one event").until(() -> reported.items.size() == 1);
+        reported.subscription.join().cancel();
+        reported.subscription.join().cancel();
 
         assertThat(connectionLost.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(told.end).isNotDone();
-        assertThat(told.items).hasSize(1);
+        assertThat(reported.end).isNotDone();
+        assertThat(reported.items).hasSize(1);
         assertThat(w2.received()).isEmpty();
     }
 
     @Test
     void aSubscriberReceivesTheErrorThatEndedTheWatch() throws Exception {
         w1.then(gone());
-        RecordingSubscriber<WatchEvent> told = subscriber();
-        told.request(1);
-        assertThat(told.end())
+        RecordingSubscriber<WatchEvent> reported = subscriber();
+        reported.request(1);
+        assertThat(reported.end())
                 .isInstanceOfSatisfying(
                         WatchEndedException.class,
                         end -> assertThat(end.why()).isEqualTo(WorkerReplies.refusal(Problem.POSITION_GONE)));
@@ -235,9 +235,9 @@ class WatchTest {
 
     @Test
     void requestingZeroSignalsAnError() throws Exception {
-        RecordingSubscriber<WatchEvent> told = subscriber();
-        told.request(0);
-        assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
+        RecordingSubscriber<WatchEvent> reported = subscriber();
+        reported.request(0);
+        assertThat(reported.end()).isInstanceOf(IllegalArgumentException.class);
         assertThat(w1.received()).isEmpty();
     }
 
@@ -245,10 +245,10 @@ class WatchTest {
     void eachSubscriberHasItsOwnWatch() {
         w1.then(lastingAfter(alive(0)));
         Flow.Publisher<WatchEvent> publisher = client.async().watch(ALL);
-        List<RecordingSubscriber<WatchEvent>> both = List.of(told(), told());
+        List<RecordingSubscriber<WatchEvent>> both = List.of(reported(), reported());
         both.forEach(publisher::subscribe);
-        both.forEach(told -> told.request(2));
-        await("events").until(() -> both.stream().allMatch(told -> told.items.size() == 2));
+        both.forEach(reported -> reported.request(2));
+        await("events").until(() -> both.stream().allMatch(reported -> reported.items.size() == 2));
         assertThat(w1.received()).hasSize(2);
     }
 

@@ -16,7 +16,7 @@ public final class Describe {
     public static void main(String[] arguments) throws IOException {
         Path home = Path.of(arguments[0]);
         Map<String, String> files = new TreeMap<>(new Manuals(Main.commandLine()).files());
-        files.putAll(new PartsList(home, Path.of(arguments[1])).files());
+        files.putAll(new Sbom(home, Path.of(arguments[1])).files());
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path path = home.resolve(file.getKey());
             Files.createDirectories(Objects.requireNonNull(path.getParent()));

@@ -17,12 +17,12 @@ class ReleaseIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private String shell(String script) throws IOException {
-        Path output = folder.resolve("output.txt");
+        Path output = directory.resolve("output.txt");
         ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("RELEASE", ROOT.resolve("target/release").toString());
@@ -88,8 +88,8 @@ class ReleaseIT {
     }
 
     private void write(String file, String text) throws IOException {
-        Files.createDirectories(folder.resolve(file).resolveSibling(""));
-        Files.writeString(folder.resolve(file), text);
+        Files.createDirectories(directory.resolve(file).resolveSibling(""));
+        Files.writeString(directory.resolve(file), text);
     }
 
     @Test

@@ -26,12 +26,12 @@ final class Host {
     private final String role;
     private final Process process;
     private final Path log;
-    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
     private int unanswered;
 
     private Host(String role) throws IOException {
         this.role = role;
-        this.log = Files.createTempFile(Installation.folder(), role, ".log");
+        this.log = Files.createTempFile(Installation.directory(), role, ".log");
         ProcessBuilder builder =
                 new ProcessBuilder(Installation.program().toString(), "test-host").redirectError(log.toFile());
         // The Java agents and options of the test JVM must not apply to this one.
@@ -65,15 +65,15 @@ final class Host {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             lines.lines()
                     .filter(line -> line.equals(DONE) || line.startsWith(REFUSED))
-                    .forEach(answers::add);
-            answers.add(REFUSED + "The process exited: " + log());
+                    .forEach(replies::add);
+            replies.add(REFUSED + "The process exited: " + log());
         } catch (IOException | UncheckedIOException closed) {
-            answers.add(REFUSED + closed);
+            replies.add(REFUSED + closed);
         }
     }
 
     /** Sends a command without waiting for it. */
-    Host tell(String... words) {
+    Host send(String... words) {
         unanswered++;
         try {
             process.outputWriter(StandardCharsets.UTF_8)
@@ -89,13 +89,13 @@ final class Host {
     void await() {
         try {
             for (; unanswered > 0; unanswered--) {
-                String answer = answers.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
-                if (!DONE.equals(answer)) {
+                String response = replies.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
+                if (!DONE.equals(response)) {
                     kill();
                     throw new IllegalStateException(
-                            answer == null
+                            response == null
                                     ? "A " + role + " is not responding: " + log()
-                                    : answer.substring(REFUSED.length()));
+                                    : response.substring(REFUSED.length()));
                 }
             }
         } catch (InterruptedException e) {

@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
 final class Installation {
     private static final String ARCHIVE = "/quorate-runtime.tar.gz";
 
-    private static @Nullable Path folder;
+    private static @Nullable Path directory;
     private static @Nullable Path home;
 
     private Installation() {}
 
-    static synchronized Path folder() throws IOException {
-        if (folder == null) {
+    static synchronized Path directory() throws IOException {
+        if (directory == null) {
             Path made = Files.createTempDirectory("quorate-test-");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 Host.killAll();
                 delete(made);
             }));
-            folder = made;
+            directory = made;
         }
-        return folder;
+        return directory;
     }
 
     static synchronized Path program() throws IOException {
@@ -44,7 +44,7 @@ final class Installation {
                         "No Quorate runtime was found. Add the dependency io.quorate:quorate-runtime"
                                 + " with the classifier linux-x64, or set QUORATE_HOME to an unpacked archive.");
             }
-            Path into = Files.createTempDirectory(folder(), "runtime-");
+            Path into = Files.createTempDirectory(directory(), "runtime-");
             Path packed = into.resolve("packed");
             Files.copy(archive, packed);
             run("tar", "-xzf", packed.toString(), "--strip-components=1", "-C", into.toString());

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 public final class TestCluster implements AutoCloseable {
     private static final String CONTROLLER = "c1";
     private static final int MAX_WORKERS = 16;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration MAX_AHEAD = Duration.ofDays(36_500);
     private static final Pattern HEALTHY = Pattern.compile(
@@ -54,19 +54,19 @@ public final class TestCluster implements AutoCloseable {
      * The controller waits this long for workers to join. After a slower startup, a worker may not have its replicas
      * yet.
      */
-    private static final Duration JOIN_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
 
     /** The ports reserved by all clusters in this JVM, each mapped to its cluster's directory. */
     private static final Map<Integer, Path> TAKEN = new ConcurrentHashMap<>();
 
     private record Ports(int http, int peer, int redis) {}
 
-    private final Path folder = Files.createTempDirectory(Installation.folder(), "cluster-");
+    private final Path directory = Files.createTempDirectory(Installation.directory(), "cluster-");
     private final Map<String, Ports> ports = new LinkedHashMap<>();
     private final Map<String, Host> running = new TreeMap<>();
 
     /** For each killed worker, a JVM that is warming up to replace it. */
-    private final Map<String, Host> spares = new HashMap<>();
+    private final Map<String, Host> replacements = new HashMap<>();
 
     private final Set<String> paused = new HashSet<>();
     private final Set<String> cut = new HashSet<>();
@@ -115,7 +115,7 @@ public final class TestCluster implements AutoCloseable {
             ports.keySet().forEach(this::begin);
             running.values().forEach(Host::await);
             awaitPartitions(LED);
-            if (System.nanoTime() - begunNanos > JOIN_PATIENCE.toNanos()) {
+            if (System.nanoTime() - begunNanos > JOIN_TIMEOUT.toNanos()) {
                 awaitHealthy();
             }
             return this;
@@ -127,23 +127,23 @@ public final class TestCluster implements AutoCloseable {
 
     private int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return TAKEN.putIfAbsent(socket.getLocalPort(), folder) == null ? socket.getLocalPort() : freePort();
+            return TAKEN.putIfAbsent(socket.getLocalPort(), directory) == null ? socket.getLocalPort() : freePort();
         }
     }
 
     private void begin(String id) {
         String role = id.equals(CONTROLLER) ? "controller" : "worker";
         Ports own = ports(id);
-        Host spare = spares.remove(id);
+        Host spare = replacements.remove(id);
         running.put(
                 id,
                 (spare == null ? Host.take(role) : spare)
-                        .tell("ahead", Long.toString(ahead.toMillis()))
-                        .tell(
+                        .send("ahead", Long.toString(ahead.toMillis()))
+                        .send(
                                 role,
                                 String.join("\t", settings),
                                 "ID=" + id,
-                                "DATA_DIR=" + folder.resolve(id),
+                                "DATA_DIR=" + directory.resolve(id),
                                 "PORT=" + own.http(),
                                 "PEER_PORT=" + own.peer(),
                                 "REDIS_PORT=" + own.redis()));
@@ -186,7 +186,7 @@ public final class TestCluster implements AutoCloseable {
         paused.remove(id);
         cut.remove(id);
         if (!id.equals(CONTROLLER)) {
-            spares.put(id, warmedUp());
+            replacements.put(id, warmedUp());
         }
     }
 
@@ -195,14 +195,14 @@ public final class TestCluster implements AutoCloseable {
         try {
             String nobody = "http://127.0.0.1:" + ports(CONTROLLER).redis();
             return Host.take("worker")
-                    .tell(
+                    .send(
                             "worker",
                             "CONTROLLER=" + nobody,
-                            "DATA_DIR=" + folder.resolve(UUID.randomUUID().toString()),
+                            "DATA_DIR=" + directory.resolve(UUID.randomUUID().toString()),
                             "PORT=" + freePort(),
                             "PEER_PORT=" + freePort(),
                             "REDIS_PORT=off")
-                    .tell("end");
+                    .send("end");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -235,13 +235,13 @@ public final class TestCluster implements AutoCloseable {
         if (worker.equals(CONTROLLER)) {
             throw new IllegalArgumentException("Only workers can be isolated. Pause the controller instead.");
         }
-        tell(worker, "cut", "true");
+        send(worker, "cut", "true");
         cut.add(worker);
     }
 
     /** Ends all network partitions. */
     public synchronized void reconnect() {
-        cut.forEach(id -> tell(id, "cut", "false"));
+        cut.forEach(id -> send(id, "cut", "false"));
         cut.clear();
     }
 
@@ -252,7 +252,7 @@ public final class TestCluster implements AutoCloseable {
                     + ": the duration must not be negative, and the total is limited to 100 years.");
         }
         ahead = ahead.plus(time);
-        running.keySet().forEach(id -> tell(id, "ahead", Long.toString(ahead.toMillis())));
+        running.keySet().forEach(id -> send(id, "ahead", Long.toString(ahead.toMillis())));
     }
 
     /** Returns the current time on the cluster's clocks. */
@@ -279,17 +279,17 @@ public final class TestCluster implements AutoCloseable {
 
     private Matcher await(String id, String target, Pattern wanted) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address(id) + target))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         String last = "";
         for (long begun = System.nanoTime();
-                System.nanoTime() - begun < PATIENCE.toNanos();
+                System.nanoTime() - begun < TIMEOUT.toNanos();
                 LockSupport.parkNanos(POLL.toNanos())) {
             try {
-                HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
-                last = answer.body();
+                HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+                last = response.body();
                 Matcher found = wanted.matcher(last);
-                if (answer.statusCode() == 200 && found.find()) {
+                if (response.statusCode() == 200 && found.find()) {
                     return found;
                 }
             } catch (IOException unanswered) {
@@ -302,8 +302,8 @@ public final class TestCluster implements AutoCloseable {
         throw new IllegalStateException(id + " timed out on " + target + "; last response: " + last);
     }
 
-    private void tell(String id, String... words) {
-        host(id).tell(words);
+    private void send(String id, String... words) {
+        host(id).send(words);
         if (!paused.contains(id)) {
             host(id).await();
         }
@@ -326,13 +326,13 @@ public final class TestCluster implements AutoCloseable {
     public synchronized void close() {
         client.close();
         paused.forEach(id -> host(id).signal("CONT"));
-        running.values().forEach(host -> host.tell("end"));
+        running.values().forEach(host -> host.send("end"));
         running.values().forEach(Host::release);
-        spares.values().forEach(Host::release);
-        spares.clear();
+        replacements.values().forEach(Host::release);
+        replacements.clear();
         running.clear();
         paused.clear();
-        TAKEN.values().removeIf(folder::equals);
-        Installation.delete(folder);
+        TAKEN.values().removeIf(directory::equals);
+        Installation.delete(directory);
     }
 }

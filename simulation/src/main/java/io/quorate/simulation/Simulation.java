@@ -86,8 +86,8 @@ final class Simulation implements Observer {
     }
 
     @Override
-    public void onResponse(long requestId, ClientReply answer) {
-        clients.onResponse(requestId, answer);
+    public void onResponse(long requestId, ClientReply response) {
+        clients.onResponse(requestId, response);
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 
 /** Generates bursts deterministically from a seed and a burst number. */
 final class BurstGenerator {
-    private static final int MOST_REQUESTS = 16;
+    private static final int MAX_REQUESTS = 16;
     private static final String CLOSING = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     private static final List<RequestKind> KINDS = List.of(
             RequestKind.MIXED,
@@ -24,21 +24,21 @@ final class BurstGenerator {
             RequestKind.OVERSIZE);
 
     private final long seed;
-    private final Vocabulary vocabulary;
+    private final RequestDictionary vocabulary;
     private final int targets;
 
     /** @param targets the number of nodes */
-    BurstGenerator(long seed, Vocabulary vocabulary, int targets) {
+    BurstGenerator(long seed, RequestDictionary vocabulary, int targets) {
         this.seed = seed;
         this.vocabulary = vocabulary;
         this.targets = targets;
     }
 
     Burst burst(long number) {
-        Dice dice = new Dice(new SplittableRandom(mixed(seed, number)));
+        RandomChoices dice = new RandomChoices(new SplittableRandom(mixed(seed, number)));
         RequestKind kind = dice.any(KINDS);
         int target = dice.below(targets);
-        int requests = 1 + dice.below(kind == RequestKind.OVERSIZE ? 2 : MOST_REQUESTS);
+        int requests = 1 + dice.below(kind == RequestKind.OVERSIZE ? 2 : MAX_REQUESTS);
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < requests; i++) {
             text.append(request(kind, dice));
@@ -64,32 +64,32 @@ final class BurstGenerator {
         return bits ^ (bits >>> 33);
     }
 
-    private RequestText request(RequestKind kind, Dice dice) {
+    private RequestText request(RequestKind kind, RandomChoices dice) {
         return switch (kind) {
             case MIXED, DAMAGED, CUT -> mixed(vocabulary.line(dice), dice);
             case CODED ->
                 mixed(
                         dice.onceIn(4)
-                                ? dice.any(Vocabulary.METHODS) + " " + dice.any(StrangeRequests.TARGETS)
-                                : StrangeRequests.coded(vocabulary.line(dice), dice),
+                                ? dice.any(RequestDictionary.METHODS) + " " + dice.any(MalformedRequests.TARGETS)
+                                : MalformedRequests.coded(vocabulary.line(dice), dice),
                         dice);
             case JSON ->
                 new RequestText(vocabulary.line(dice))
                         .header("Content-Type: application/json")
                         .body(JsonMutation.of(dice.any(vocabulary.bodies()), dice));
-            case CHUNKED -> StrangeRequests.chunked(vocabulary.line(dice), dice);
-            case LENGTHS -> StrangeRequests.lengths(vocabulary.line(dice), dice);
-            case OVERSIZE -> StrangeRequests.oversize(vocabulary.line(dice), dice);
+            case CHUNKED -> MalformedRequests.chunked(vocabulary.line(dice), dice);
+            case LENGTHS -> MalformedRequests.lengths(vocabulary.line(dice), dice);
+            case OVERSIZE -> MalformedRequests.oversize(vocabulary.line(dice), dice);
         };
     }
 
-    private static RequestText mixed(String line, Dice dice) {
+    private static RequestText mixed(String line, RandomChoices dice) {
         RequestText request = new RequestText(line).headers(dice);
-        return dice.onceIn(3) ? request : request.body(dice.any(Vocabulary.BODIES));
+        return dice.onceIn(3) ? request : request.body(dice.any(RequestDictionary.BODIES));
     }
 
-    private static void damage(StringBuilder text, Dice dice) {
-        for (int wounds = 1 + dice.below(6); wounds > 0; wounds--) {
+    private static void damage(StringBuilder text, RandomChoices dice) {
+        for (int mutations = 1 + dice.below(6); mutations > 0; mutations--) {
             int at = dice.below(text.length());
             switch (dice.below(4)) {
                 case 0 -> text.setCharAt(at, dice.anyByte());

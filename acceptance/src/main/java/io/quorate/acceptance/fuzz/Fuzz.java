@@ -16,7 +16,7 @@ final class Fuzz {
     private final long seed;
     private final int connections;
     private final Consumer<String> events;
-    private final Tally tally = new Tally();
+    private final FuzzStatistics tally = new FuzzStatistics();
 
     /**
      * @param connections the number of concurrent connections
@@ -30,7 +30,7 @@ final class Fuzz {
     }
 
     /** Records the unexpected exit of a node as a violation. */
-    void ended(String line) {
+    void nodeExited(String line) {
         tally.violation(line);
     }
 
@@ -43,36 +43,38 @@ final class Fuzz {
         List<Integer> ports = cluster.ports();
         long begunNanos = System.nanoTime();
         try (Client client = new Client()) {
-            KeptKeys kept = new KeptKeys(client, ports.getFirst(), ports.subList(1, ports.size()), tally::violation);
-            kept.calm();
-            kept.write("before");
-            storm(generator(client, ports), ports, new AtomicLong(first), requests);
-            kept.calm();
-            kept.check("before");
-            kept.write("after");
-            kept.check("after");
+            CanaryKeys canaries =
+                    new CanaryKeys(client, ports.getFirst(), ports.subList(1, ports.size()), tally::violation);
+            canaries.resetAndAwaitHealthy();
+            canaries.write("before");
+            sendAll(generator(client, ports), ports, new AtomicLong(first), requests);
+            canaries.resetAndAwaitHealthy();
+            canaries.check("before");
+            canaries.write("after");
+            canaries.check("after");
         }
         return tally.report(seed, (System.nanoTime() - begunNanos) / 1e9);
     }
 
     private BurstGenerator generator(Client client, List<Integer> ports) {
-        Vocabulary vocabulary = Vocabulary.of(ports.subList(0, 2).stream()
+        RequestDictionary vocabulary = RequestDictionary.of(ports.subList(0, 2).stream()
                 .map(port -> client.get(port, "/openapi.json").json())
                 .toList());
         return new BurstGenerator(seed, vocabulary, ports.size());
     }
 
-    private void storm(BurstGenerator generator, List<Integer> ports, AtomicLong next, long requests) {
-        AtomicLong toTell = new AtomicLong(PROGRESS);
+    private void sendAll(BurstGenerator generator, List<Integer> ports, AtomicLong next, long requests) {
+        AtomicLong nextProgress = new AtomicLong(PROGRESS);
         try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, connections)
                     .forEach(sender -> senders.execute(() -> {
                         while (tally.sent() < requests) {
                             Burst burst = generator.burst(next.getAndIncrement());
                             send(burst, ports.get(burst.target()));
-                            long told = toTell.get();
-                            if (tally.sent() >= told && toTell.compareAndSet(told, told + PROGRESS)) {
-                                events.accept(told + " requests sent");
+                            long threshold = nextProgress.get();
+                            if (tally.sent() >= threshold
+                                    && nextProgress.compareAndSet(threshold, threshold + PROGRESS)) {
+                                events.accept(threshold + " requests sent");
                             }
                         }
                     }));
@@ -82,7 +84,7 @@ final class Fuzz {
     private void send(Burst burst, int port) {
         try {
             Received received = FuzzConnection.send(burst, port);
-            tally.add(burst, received, AnswerRules.complaints(burst, received));
+            tally.add(burst, received, ResponseRules.violations(burst, received));
         } catch (IOException refused) {
             tally.violation("cannot connect for burst " + burst.number() + ": " + refused);
         } catch (RuntimeException mistake) {

@@ -63,7 +63,7 @@ final class FuzzConnection {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 received.write(buffer, 0, read);
                 boolean isLong = System.nanoTime() - startedNanos > WATCHED_NANOS;
-                if (isLong && RawAnswer.parse(received.toByteArray()).goesOn()) {
+                if (isLong && RawResponse.parse(received.toByteArray()).continues()) {
                     return false;
                 }
             }

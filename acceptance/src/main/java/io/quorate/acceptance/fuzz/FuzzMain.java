@@ -1,6 +1,6 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.acceptance.CannotRun;
+import io.quorate.acceptance.StartupErrorHandler;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.command.Output;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ public final class FuzzMain implements Callable<Integer> {
     static CommandLine commandLine(boolean alone) {
         return new CommandLine(new FuzzMain(alone))
                 .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new CannotRun())
+                .setExecutionExceptionHandler(new StartupErrorHandler())
                 .setUsageHelpAutoWidth(true);
     }
 
@@ -99,22 +99,22 @@ public final class FuzzMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--requests must be at least 1, and --connections between 1 and 1000.");
         }
-        Path folder = data.toAbsolutePath().normalize();
+        Path directory = data.toAbsolutePath().normalize();
         if (alone) {
-            LogSetup.selectWithFile("text", "warn", folder.resolve("log.txt"));
+            LogSetup.selectWithFile("text", "warn", directory.resolve("log.txt"));
         }
         Long wanted = seed;
-        FuzzReport report = run(folder, wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted);
+        FuzzReport report = run(directory, wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted);
         output.print(report.text(), report);
         return report.isClean() ? 0 : VIOLATION;
     }
 
-    private FuzzReport run(Path folder, long chosen) {
+    private FuzzReport run(Path directory, long chosen) {
         AtomicReference<@Nullable Fuzz> running = new AtomicReference<>();
-        try (FuzzedCluster cluster = new FuzzedCluster(folder, port, line -> {
+        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, line -> {
             Fuzz fuzz = running.get();
             if (fuzz != null) {
-                fuzz.ended(line);
+                fuzz.nodeExited(line);
             }
         })) {
             Long only = burst;

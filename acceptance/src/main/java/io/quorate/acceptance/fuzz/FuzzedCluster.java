@@ -31,16 +31,16 @@ final class FuzzedCluster implements AutoCloseable {
     /**
      * Starts the cluster and waits until it is ready.
      *
-     * @param folder emptied first if it contains an earlier cluster
+     * @param directory emptied first if it contains an earlier cluster
      * @param port the controller's port; the workers use the following ports
      * @param ended called when a node exits unexpectedly
      * @throws IllegalStateException if the cluster cannot start
      */
-    FuzzedCluster(Path folder, int port, Consumer<String> ended) {
+    FuzzedCluster(Path directory, int port, Consumer<String> ended) {
         this.port = port;
         try {
-            empty(folder);
-            cluster = RunningCluster.prepare(new ClusterDirectory(folder), request(port), false, events(ended));
+            empty(directory);
+            cluster = RunningCluster.prepare(new ClusterDirectory(directory), request(port), false, events(ended));
             cluster.start();
         } catch (IOException | CommandFailedException | InvalidSettingsException refused) {
             throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
@@ -71,11 +71,11 @@ final class FuzzedCluster implements AutoCloseable {
         };
     }
 
-    private static void empty(Path folder) throws IOException {
-        if (!Files.exists(folder.resolve("cluster.json"))) {
+    private static void empty(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve("cluster.json"))) {
             return;
         }
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }

@@ -47,7 +47,7 @@ final class JsonMutation {
     private JsonMutation() {}
 
     /** Returns the document as text, with one to three mutations. */
-    static String of(JsonNode document, Dice dice) {
+    static String of(JsonNode document, RandomChoices dice) {
         JsonNode changed = document.deepCopy();
         if (changed instanceof ObjectNode object && object.has(CLUSTER)) {
             object.put(CLUSTER, ANOTHER_CLUSTER);
@@ -64,7 +64,7 @@ final class JsonMutation {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    private static void change(JsonNode document, Dice dice, List<String> values) {
+    private static void change(JsonNode document, RandomChoices dice, List<String> values) {
         List<JsonNode> containers = new ArrayList<>();
         collect(document, containers);
         if (containers.isEmpty()) {

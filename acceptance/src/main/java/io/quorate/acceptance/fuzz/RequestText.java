@@ -18,9 +18,9 @@ final class RequestText {
     }
 
     /** Adds up to three random headers. */
-    RequestText headers(Dice dice) {
+    RequestText headers(RandomChoices dice) {
         for (int i = dice.below(4); i > 0; i--) {
-            header(dice.any(Vocabulary.HEADERS));
+            header(dice.any(RequestDictionary.HEADERS));
         }
         return this;
     }
@@ -32,7 +32,7 @@ final class RequestText {
     }
 
     /** Sets the body without adding a Content-Length. */
-    RequestText unmeasured(String latin1) {
+    RequestText bodyWithoutLength(String latin1) {
         body = latin1;
         return this;
     }

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture;
 
 import io.quorate.acceptance.torture.client.HistoryVerdict;
-import io.quorate.acceptance.torture.fault.StrikeReport;
+import io.quorate.acceptance.torture.fault.FaultReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ record Report(
         String network,
         long longestPauseMillis,
         Map<String, Map<String, Long>> operations,
-        List<StrikeReport> strikes,
+        List<FaultReport> strikes,
         Map<String, String> notMade,
         Optional<BackupReport> backup,
         HistoryVerdict verdict,
@@ -45,7 +45,7 @@ record Report(
     Map<String, Percentiles> unavailability() {
         Map<String, List<Long>> samples = strikes.stream()
                 .collect(Collectors.groupingBy(
-                        StrikeReport::kind,
+                        FaultReport::kind,
                         TreeMap::new,
                         Collectors.flatMapping(
                                 strike -> strike.unavailableMillis().values().stream(), Collectors.toList())));
@@ -55,7 +55,7 @@ record Report(
     }
 
     private Map<String, Long> strikesByKind() {
-        return strikes.stream().collect(Collectors.groupingBy(StrikeReport::kind, TreeMap::new, Collectors.counting()));
+        return strikes.stream().collect(Collectors.groupingBy(FaultReport::kind, TreeMap::new, Collectors.counting()));
     }
 
     /** Returns the members of {@code report.json}. */

@@ -1,11 +1,11 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.torture.client.Journal;
+import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.RestoredState;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.acceptance.torture.fault.Storm;
+import io.quorate.acceptance.torture.fault.FaultScheduler;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.Pause;
@@ -33,11 +33,11 @@ import java.util.stream.IntStream;
 
 /** The backup of a run: started before the clients, monitored during the faults, and restored afterwards. */
 final class RunBackup {
-    private static final int COPY_SECONDS = 30;
+    private static final int FULL_BACKUP_SECONDS = 30;
     private static final long SAMPLE_MILLIS = 300;
 
     /** A restore point needs an active controller and all leaders, and faults take up most of a run. */
-    private static final int LEAST_RESTORABLE_PERCENT = 50;
+    private static final int MIN_RESTORABLE_PERCENT = 50;
 
     private final RunPlan plan;
     private final String target;
@@ -68,13 +68,13 @@ final class RunBackup {
 
     /** Starts the backup and waits for its first restore point. */
     void start() {
-        Map<String, Object> wanted = Map.of("target", target, "everySeconds", COPY_SECONDS);
-        if (!ControllerView.await(Storm.HEALTHY_LIMIT, () -> view.startBackup(wanted)) || !reachesNow()) {
-            throw new IllegalStateException("The backup did not start. See the logs in " + plan.folder() + ".");
+        Map<String, Object> wanted = Map.of("target", target, "everySeconds", FULL_BACKUP_SECONDS);
+        if (!ControllerView.await(FaultScheduler.HEALTHY_LIMIT, () -> view.startBackup(wanted)) || !reachesNow()) {
+            throw new IllegalStateException("The backup did not start. See the logs in " + plan.directory() + ".");
         }
         fromMillis = System.currentTimeMillis();
         // Two threads, so that sampling continues while no controller responds.
-        repeat(this::look);
+        repeat(this::pollNewest);
         repeat(() -> lagsMillis.add(Duration.between(newest, Instant.now()).toMillis()));
     }
 
@@ -86,14 +86,15 @@ final class RunBackup {
         });
     }
 
-    private Instant look() {
-        view.newestMoment().ifPresent(time -> newest = time);
+    private Instant pollNewest() {
+        view.newestRestorePoint().ifPresent(time -> newest = time);
         return newest;
     }
 
     private boolean reachesNow() {
         Instant now = Instant.now();
-        return ControllerView.await(Storm.HEALTHY_LIMIT, () -> look().isAfter(now));
+        return ControllerView.await(
+                FaultScheduler.HEALTHY_LIMIT, () -> pollNewest().isAfter(now));
     }
 
     /** Waits until the backup covers all writes. Call it after the clients have stopped. */
@@ -107,33 +108,33 @@ final class RunBackup {
     }
 
     /** Restores random restore points, each into a new cluster, and adds the restored keys to the history as reads. */
-    BackupReport restore(Journal journal, List<String> keys, Consumer<String> events) {
+    BackupReport restore(HistoryRecorder journal, List<String> keys, Consumer<String> events) {
         LogSetup.select("text", "error");
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
-        RestorePoints moments = new RestorePoints(catalog);
+        RestorePoints points = new RestorePoints(catalog);
         catalog.lost().forEach(findings::violation);
-        List<RestorePoints.Span> spans = moments.spans();
+        List<RestorePoints.Span> spans = points.spans();
         List<Instant> times = restorableTimes(spans);
         long percent = Math.min(100, 100L * times.size() * SAMPLE_MILLIS / Math.max(1, toMillis - fromMillis));
-        if (percent < LEAST_RESTORABLE_PERCENT) {
+        if (percent < MIN_RESTORABLE_PERCENT) {
             findings.violation("only " + percent + "% of the run's time can be restored");
         }
         Collections.shuffle(times, new SplittableRandom(plan.seed()));
         List<RestorePoints.Restorable> chosen = times.stream()
-                .map(time -> moments.at(Optional.of(time), OptionalInt.empty()))
+                .map(time -> points.at(Optional.of(time), OptionalInt.empty()))
                 .distinct()
                 .limit(plan.restores())
                 .toList();
         List<String> restored = new ArrayList<>();
         long checked = 0;
-        for (RestorePoints.Restorable moment : chosen) {
+        for (RestorePoints.Restorable point : chosen) {
             try {
-                RestoredState state = restore(moment);
+                RestoredState state = restore(point);
                 events.accept(state.name() + ": " + state.keys().size() + " keys");
                 checked += journal.restored(state, keys);
-                restored.add(moment.time().toString());
+                restored.add(point.time().toString());
             } catch (CommandFailedException | InvalidSettingsException e) {
-                findings.violation(moment.time() + " cannot be restored: " + e.getMessage());
+                findings.violation(point.time() + " cannot be restored: " + e.getMessage());
             }
         }
         return new BackupReport(Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked);
@@ -161,18 +162,18 @@ final class RunBackup {
                 .toList();
     }
 
-    private RestoredState restore(RestorePoints.Restorable moment)
+    private RestoredState restore(RestorePoints.Restorable point)
             throws CommandFailedException, InvalidSettingsException {
         Map<String, Result.ReadValue> served = new TreeMap<>();
-        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, moment)) {
+        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, point)) {
             drill.list(each -> served.put(
                     each.key().asUtf8().orElseThrow(),
                     new Result.ReadValue(each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
         }
         return new RestoredState(
-                "restore to " + moment.time(),
-                beforeOriginNanos + nanosSinceOrigin(moment.point().startedMillis()),
-                afterOriginNanos + nanosSinceOrigin(moment.point().endedMillis()),
+                "restore to " + point.time(),
+                beforeOriginNanos + nanosSinceOrigin(point.point().startedMillis()),
+                afterOriginNanos + nanosSinceOrigin(point.point().endedMillis()),
                 served);
     }
 

@@ -1,22 +1,22 @@
 package io.quorate.acceptance.torture;
 
 import io.quorate.acceptance.torture.client.Availability;
+import io.quorate.acceptance.torture.client.ClientWorkload;
 import io.quorate.acceptance.torture.client.FinalCheck;
 import io.quorate.acceptance.torture.client.HistoryCheck;
+import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
-import io.quorate.acceptance.torture.client.Journal;
 import io.quorate.acceptance.torture.client.KvClient;
-import io.quorate.acceptance.torture.client.RunClients;
 import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
-import io.quorate.acceptance.torture.cluster.StrikeKind;
-import io.quorate.acceptance.torture.cluster.TortureStage;
+import io.quorate.acceptance.torture.cluster.TortureEnvironment;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
-import io.quorate.acceptance.torture.fault.Storm;
-import io.quorate.acceptance.torture.fault.Strikes;
-import io.quorate.acceptance.torture.machine.Leftovers;
-import io.quorate.acceptance.torture.machine.MachineWatch;
+import io.quorate.acceptance.torture.fault.FaultInjector;
+import io.quorate.acceptance.torture.fault.FaultScheduler;
+import io.quorate.acceptance.torture.machine.RunCleanup;
+import io.quorate.acceptance.torture.machine.StallDetector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -52,8 +52,8 @@ final class Torture {
 
     /** Runs the test. Everything it creates outside its directory is removed on return, or when the JVM exits. */
     Report run() {
-        Leftovers.remove(plan.folder());
-        TortureStage stage = new TortureStage(plan, findings::violation);
+        RunCleanup.remove(plan.directory());
+        TortureEnvironment stage = new TortureEnvironment(plan, findings::violation);
         Thread atExit = new Thread(stage::close, "end-of-torture");
         Runtime.getRuntime().addShutdownHook(atExit);
         Report report;
@@ -61,52 +61,56 @@ final class Torture {
             report = run(stage);
         }
         Runtime.getRuntime().removeShutdownHook(atExit);
-        Leftovers.none(plan.folder());
+        RunCleanup.markFinished(plan.directory());
         write(report);
         return report;
     }
 
-    private Report run(TortureStage stage) {
+    private Report run(TortureEnvironment stage) {
         TorturedCluster cluster = stage.cluster();
         Availability availability = new Availability(plan.partitions());
-        Journal journal = new Journal(plan.history());
-        MachineWatch machine = MachineWatch.start();
-        Storm storm;
+        HistoryRecorder journal = new HistoryRecorder(plan.history());
+        StallDetector machine = StallDetector.start();
+        FaultScheduler scheduler;
         Optional<BackupReport> restores;
         HttpClient.Builder plain =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
         HttpClient.Builder http =
-                cluster.secure().map(run -> run.signedIn(plain)).orElse(plain);
-        try (HttpClient asking = http.build();
-                HttpClient calling = http.build();
+                cluster.secure().map(run -> run.authenticated(plain)).orElse(plain);
+        try (HttpClient adminHttp = http.build();
+                HttpClient clientHttp = http.build();
                 machine;
                 journal) {
-            ControllerView view = new ControllerView(cluster, asking);
-            KvClient kv = new KvClient(cluster::address, calling);
-            events.accept("starting " + cluster.parts().size() + " processes, seed " + plan.seed());
+            ControllerView view = new ControllerView(cluster, adminHttp);
+            KvClient kv = new KvClient(cluster::address, clientHttp);
+            events.accept("starting " + cluster.nodes().size() + " processes, seed " + plan.seed());
             cluster.startAll();
             awaitStart(view);
             Optional<RunBackup> backup =
                     plan.restores() > 0 ? Optional.of(new RunBackup(plan, view, findings)) : Optional.empty();
             backup.ifPresent(RunBackup::start);
-            RunClients workload = new RunClients(kv, journal, availability, cluster.workerIds(), plan.partitions());
-            Strikes faults = new Strikes(cluster, view, stage.network(), stage.smallDisk(), findings);
-            storm = new Storm(faults, made(stage), view, workload, availability, plan.partitions(), findings, events);
+            ClientWorkload workload =
+                    new ClientWorkload(kv, journal, availability, cluster.workerIds(), plan.partitions());
+            FaultInjector faults = new FaultInjector(cluster, view, stage.network(), stage.smallDisk(), findings);
+            scheduler = new FaultScheduler(
+                    faults, enabledFaults(stage), view, workload, availability, plan.partitions(), findings, events);
             try (workload) {
                 workload.start(plan.seed(), plan.clients());
                 Optional<Thread> moves = cluster.secure()
-                        .map(run -> Thread.ofVirtual().start(() -> run.move(cluster, asking, plan.storm(), events)));
-                storm.rage(plan.seed(), plan.storm());
+                        .map(run -> Thread.ofVirtual()
+                                .start(() -> run.switchModes(cluster, adminHttp, plan.faultDuration(), events)));
+                scheduler.run(plan.seed(), plan.faultDuration());
                 moves.ifPresent(Torture::join);
             }
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
             finish(stage, view, new FinalCheck(kv, journal, cluster, view, findings), workload.allKeys());
-            kv.unforeseen().forEach((answer, times) -> findings.violation(times + " unexpected responses: " + answer));
+            kv.unexpectedResponses()
+                    .forEach((response, times) -> findings.violation(times + " unexpected responses: " + response));
             stage.close();
             restores = backup.map(made -> made.restore(journal, workload.allKeys(), events));
         }
-        return report(stage, journal, storm, machine, restores);
+        return report(stage, journal, scheduler, machine, restores);
     }
 
     private static void join(Thread thread) {
@@ -117,9 +121,9 @@ final class Torture {
         }
     }
 
-    private Set<StrikeKind> made(TortureStage stage) {
-        Set<StrikeKind> made = new TreeSet<>(plan.faults());
-        made.removeAll(stage.notMade().keySet());
+    private Set<FaultType> enabledFaults(TortureEnvironment stage) {
+        Set<FaultType> made = new TreeSet<>(plan.faults());
+        made.removeAll(stage.unsupportedFaults().keySet());
         return made;
     }
 
@@ -127,22 +131,26 @@ final class Torture {
         String missing = view.awaitHealthy(START_LIMIT);
         if (!missing.isEmpty()) {
             throw new IllegalStateException("The cluster is not ready after " + START_LIMIT.toSeconds() + " s ("
-                    + missing + "). See the logs in " + plan.folder() + ".");
+                    + missing + "). See the logs in " + plan.directory() + ".");
         }
     }
 
-    private void finish(TortureStage stage, ControllerView view, FinalCheck check, List<String> keys) {
+    private void finish(TortureEnvironment stage, ControllerView view, FinalCheck check, List<String> keys) {
         stage.heal();
-        String missing = view.awaitHealthy(Storm.HEALTHY_LIMIT);
+        String missing = view.awaitHealthy(FaultScheduler.HEALTHY_LIMIT);
         if (!missing.isEmpty()) {
-            findings.violation("the cluster is not healthy " + Storm.HEALTHY_LIMIT.toSeconds()
+            findings.violation("the cluster is not healthy " + FaultScheduler.HEALTHY_LIMIT.toSeconds()
                     + " s after the last fault: " + missing);
         }
         check.run(keys, plan.clients() + plan.partitions());
     }
 
     private Report report(
-            TortureStage stage, Journal journal, Storm storm, MachineWatch machine, Optional<BackupReport> backup) {
+            TortureEnvironment stage,
+            HistoryRecorder journal,
+            FaultScheduler scheduler,
+            StallDetector machine,
+            Optional<BackupReport> backup) {
         HistoryVerdict verdict = HistoryCheck.of(plan.history());
         verdict.violations().forEach(findings::violation);
         return new Report(
@@ -151,29 +159,29 @@ final class Torture {
                 stage.network().canCut() ? "network namespaces" : "loopback",
                 machine.longestPauseMillis(),
                 journal.tally(),
-                storm.strikes(),
+                scheduler.reports(),
                 notMade(stage),
                 backup,
                 verdict,
                 findings.violations(),
-                plan.folder().toString(),
+                plan.directory().toString(),
                 plan.history().toString());
     }
 
-    private static Map<String, String> notMade(TortureStage stage) {
+    private static Map<String, String> notMade(TortureEnvironment stage) {
         Map<String, String> words = new TreeMap<>();
-        stage.notMade().forEach((kind, why) -> words.put(kind.written(), why));
+        stage.unsupportedFaults().forEach((kind, why) -> words.put(kind.written(), why));
         return words;
     }
 
     private String command() {
-        String all = Arrays.stream(StrikeKind.values())
+        String all = Arrays.stream(FaultType.values())
                 .filter(plan.faults()::contains)
-                .map(StrikeKind::written)
+                .map(FaultType::written)
                 .collect(Collectors.joining(","));
         return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s%s"
                 .formatted(
-                        plan.storm().toMillis() / 60_000.0,
+                        plan.faultDuration().toMillis() / 60_000.0,
                         plan.seed(),
                         plan.clients(),
                         all,
@@ -184,7 +192,7 @@ final class Torture {
     private void write(Report report) {
         try {
             Files.writeString(
-                    plan.folder().resolve("report.json"),
+                    plan.directory().resolve("report.json"),
                     MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report.json()) + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,10 +1,10 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.CannotRun;
+import io.quorate.acceptance.StartupErrorHandler;
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
+import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
-import io.quorate.acceptance.torture.cluster.StrikeKind;
 import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,7 +125,7 @@ public final class TortureMain implements Callable<Integer> {
     public static CommandLine commandLine() {
         return new CommandLine(new TortureMain())
                 .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new CannotRun())
+                .setExecutionExceptionHandler(new StartupErrorHandler())
                 .setUsageHelpAutoWidth(true);
     }
 
@@ -161,19 +161,19 @@ public final class TortureMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--minutes must be between 0 and 1440, and --clients between 1 and 500.");
         }
-        if (restores < 0 || (restores == 0 && faults.contains(StrikeKind.TARGET_AWAY.written()))) {
+        if (restores < 0 || (restores == 0 && faults.contains(FaultType.TARGET_AWAY.written()))) {
             throw new ParameterException(
                     spec.commandLine(), "--backup must be positive, and the fault target-away requires it.");
         }
         Long wanted = seed;
         Path file = history;
-        Path folder = data.toAbsolutePath().normalize();
+        Path directory = data.toAbsolutePath().normalize();
         return new RunPlan(
                 wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted,
                 Duration.ofMillis((long) (minutes * 60_000)),
                 clients,
-                folder,
-                file == null ? folder.resolve("history.jsonl") : file.toAbsolutePath(),
+                directory,
+                file == null ? directory.resolve("history.jsonl") : file.toAbsolutePath(),
                 kinds(),
                 WORKERS,
                 CONTROLLERS,
@@ -183,22 +183,22 @@ public final class TortureMain implements Callable<Integer> {
                 restores);
     }
 
-    private Set<StrikeKind> kinds() {
+    private Set<FaultType> kinds() {
         if (faults.isEmpty()) {
             return restores > 0
-                    ? EnumSet.allOf(StrikeKind.class)
-                    : EnumSet.complementOf(EnumSet.of(StrikeKind.TARGET_AWAY));
+                    ? EnumSet.allOf(FaultType.class)
+                    : EnumSet.complementOf(EnumSet.of(FaultType.TARGET_AWAY));
         }
         return faults.stream()
-                .map(text -> StrikeKind.named(text)
+                .map(text -> FaultType.named(text)
                         .orElseThrow(() -> new ParameterException(
                                 spec.commandLine(),
                                 "Unknown fault '" + text + "'. Valid faults: "
-                                        + Arrays.stream(StrikeKind.values())
-                                                .map(StrikeKind::written)
+                                        + Arrays.stream(FaultType.values())
+                                                .map(FaultType::written)
                                                 .collect(Collectors.joining(", "))
                                         + ".")))
-                .collect(Collectors.toCollection(() -> EnumSet.noneOf(StrikeKind.class)));
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultType.class)));
     }
 
     private void event(String line) {

@@ -42,17 +42,17 @@ class BackupIT {
     private static final String TARGET = "s3://" + Bucket.NAME + "/shop";
     private static final String WATCH = "/watch?prefix=&duration=100ms";
 
-    private final Path folder = Quorate.freshFolder("backup");
-    private final String keyFlag = "--backup-key-file=" + folder.resolve("key");
-    private final String s3Flag = "--backup-s3-file=" + folder.resolve("s3");
+    private final Path directory = Quorate.freshDirectory("backup");
+    private final String keyFlag = "--backup-key-file=" + directory.resolve("key");
+    private final String s3Flag = "--backup-s3-file=" + directory.resolve("s3");
     private final Bucket bucket = new Bucket();
     private ClusterUnderTest old;
 
     @BeforeAll
     void start() throws Exception {
         bucket.server.start();
-        Files.writeString(folder.resolve("key"), "0123456789abcdef".repeat(4));
-        Files.writeString(folder.resolve("s3"), bucket.profile("wrong-secret"));
+        Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
+        Files.writeString(directory.resolve("s3"), bucket.profile("wrong-secret"));
         old = ClusterUnderTest.up(
                 "backed-up",
                 "--workers=3",
@@ -77,7 +77,7 @@ class BackupIT {
                 .contains("rejected the credentials", "SignatureDoesNotMatch")
                 .doesNotContain("wrong-secret");
 
-        Files.writeString(folder.resolve("s3"), bucket.profile(Bucket.SECRET));
+        Files.writeString(directory.resolve("s3"), bucket.profile(Bucket.SECRET));
         assertThat(done("backup", "status", at(old))).contains("backup: none");
         assertThat(refused("backup", "status", "--check", at(old))).contains("no backup is running");
 
@@ -101,7 +101,8 @@ class BackupIT {
         awaitLagGrowingBy(3);
         String meanwhile = "--at=" + Instant.now().toString().replace('T', ' ').replace("Z", " UTC");
         put(old, "doc/a", "third");
-        assertThat(old.ask("w1", "DELETE", "doc/b", Map.of(), "").statusCode()).isEqualTo(204);
+        assertThat(old.sendKeyRequest("w1", "DELETE", "doc/b", Map.of(), "").statusCode())
+                .isEqualTo(204);
         awaitProblem("is unreachable");
         bucket.server.start();
         awaitBackedUp();
@@ -158,7 +159,7 @@ class BackupIT {
         old.start(copier);
         assertThat(done("backup", "verify", "--drill", TARGET, keyFlag, s3Flag))
                 .contains("serves the backup's 11 keys", "All files are intact");
-        old.awaitWhole(LIMIT);
+        old.awaitHealthy(LIMIT);
     }
 
     @Test
@@ -180,7 +181,7 @@ class BackupIT {
                 "restored", "--workers=3", "--partitions=4", "--request-timeout=9", keyFlag, s3Flag)) {
             assertThat(refused("backup", "start", TARGET, at(fresh))).contains("the backup of another cluster");
             done("role", "set", "reader", "read:doc/", at(old));
-            done("user", "set", "ann", "--role=reader", "--password-file=" + folder.resolve("key"), at(old));
+            done("user", "set", "ann", "--role=reader", "--password-file=" + directory.resolve("key"), at(old));
             done("token", "create", "ann", at(old));
             put(old, "lasting?ttl=1h", "has its expiry");
             List<ListedKey> expected = keys(old);
@@ -213,8 +214,8 @@ class BackupIT {
     @Test
     @Order(7)
     void a_worker_that_sees_a_different_target_directory_is_reported_and_writes_nothing() throws IOException {
-        Path relative = Path.of("").toAbsolutePath().relativize(folder.resolve("mounted"));
-        Path unmounted = Files.createDirectories(folder.resolve(relative));
+        Path relative = Path.of("").toAbsolutePath().relativize(directory.resolve("mounted"));
+        Path unmounted = Files.createDirectories(directory.resolve(relative));
         startWithoutWaiting("/proc/self/cwd/" + relative);
         ProcessBuilder worker = new ProcessBuilder(
                         System.getProperty("quorate.dist") + "/bin/quorate",
@@ -224,15 +225,15 @@ class BackupIT {
                         "--redis-port=off",
                         at(old),
                         keyFlag)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("stray.txt").toFile());
+                .redirectOutput(directory.resolve("stray.txt").toFile());
         worker.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process stray = worker.start();
         try {
             awaitProblem("worker stray: /proc/self/cwd/" + relative + " differs from what the controller sees");
             assertThat(unmounted).isEmptyDirectory();
-            assertThat(old.folder().resolve("w1/log.txt"))
+            assertThat(old.directory().resolve("w1/log.txt"))
                     .content()
                     .doesNotContain("differs from what the controller sees");
         } finally {
@@ -288,17 +289,18 @@ class BackupIT {
     }
 
     private static Revision put(ClusterUnderTest cluster, String keyAndQuery, String value) throws IOException {
-        HttpResponse<String> answer = cluster.ask(
+        HttpResponse<String> response = cluster.sendKeyRequest(
                 "w1", "PUT", keyAndQuery, Map.of("Content-Type", "application/json"), "{\"value\":\"" + value + "\"}");
-        assertThat(answer.statusCode()).as(answer.body()).isIn(200, 201);
-        return answer.headers()
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+        return response.headers()
                 .firstValue("Quorate-Revision")
                 .flatMap(Revision::parse)
                 .orElseThrow();
     }
 
     private static String write(ClusterUnderTest cluster, Map<String, String> headers) throws IOException {
-        return cluster.ask("w1", "PUT", "doc/a", headers, "must not be written").body();
+        return cluster.sendKeyRequest("w1", "PUT", "doc/a", headers, "must not be written")
+                .body();
     }
 
     private static List<ListedKey> keys(ClusterUnderTest cluster) {

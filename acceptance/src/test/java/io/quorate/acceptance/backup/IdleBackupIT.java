@@ -31,7 +31,7 @@ class IdleBackupIT {
     void deferred_restore_points_are_no_lag_and_a_status_request_writes_them() throws Exception {
         Bucket bucket = new Bucket();
         bucket.server.start();
-        Path s3 = Files.writeString(Quorate.freshFolder("idle-backup").resolve("s3"), bucket.profile(Bucket.SECRET));
+        Path s3 = Files.writeString(Quorate.freshDirectory("idle-backup").resolve("s3"), bucket.profile(Bucket.SECRET));
         Archive archive = Archive.at(TARGET, new BackupSecrets(Optional.empty(), Optional.of(s3)));
         try (ClusterUnderTest cluster =
                 ClusterUnderTest.inOneProcess("idle", "--workers=3", "--partitions=4", "--backup-s3-file=" + s3)) {

@@ -23,7 +23,7 @@ final class RunningLab implements AutoCloseable {
 
     /** @param link empty for none */
     RunningLab(String link) {
-        Path output = Quorate.freshFolder("lab").resolve("output.txt");
+        Path output = Quorate.freshDirectory("lab").resolve("output.txt");
         process = Quorate.start(output, Map.of(), List.of("lab", "--port=0", "--no-browser", link));
         address = await().atMost(Duration.ofSeconds(60))
                 .until(() -> OPEN.matcher(Files.readString(output)).results().findFirst(), Optional::isPresent)

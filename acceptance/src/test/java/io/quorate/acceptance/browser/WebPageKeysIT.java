@@ -56,7 +56,8 @@ class WebPageKeysIT {
         try {
             Map<String, String> headers =
                     Map.of("Content-Type", "application/json", "Idempotency-Key", method + keyAndQuery);
-            return cluster.ask(worker, method, keyAndQuery, headers, body).statusCode();
+            return cluster.sendKeyRequest(worker, method, keyAndQuery, headers, body)
+                    .statusCode();
         } catch (IOException noResponse) {
             return 0;
         }
@@ -258,7 +259,7 @@ class WebPageKeysIT {
             assertThat(changes(page)).hasCount(3);
             assertThat(card).not().containsText("missed");
             cluster.start(killed);
-            cluster.awaitWhole(TIMEOUT);
+            cluster.awaitHealthy(TIMEOUT);
         }
     }
 

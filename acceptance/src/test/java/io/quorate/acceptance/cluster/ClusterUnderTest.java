@@ -36,7 +36,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     private static final Duration END_LIMIT = Duration.ofSeconds(20);
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
 
-    private final Path folder;
+    private final Path directory;
     private final int port;
     private final List<String> flags;
     private final Map<String, String> environment;
@@ -46,8 +46,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     private Process up;
 
     /** @param flags the flags of {@code up}, other than the directory and the port */
-    private ClusterUnderTest(Path folder, int port, List<String> flags, Map<String, String> environment) {
-        this.folder = folder;
+    private ClusterUnderTest(Path directory, int port, List<String> flags, Map<String, String> environment) {
+        this.directory = directory;
         this.port = port;
         this.flags = flags;
         this.environment = environment;
@@ -76,20 +76,20 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Starts the cluster in an existing directory, with all nodes in one process. */
-    public static ClusterUnderTest of(Path folder) {
-        return start(folder, Stream.of(), Map.of());
+    public static ClusterUnderTest of(Path directory) {
+        return start(directory, Stream.of(), Map.of());
     }
 
     private static ClusterUnderTest start(String name, Stream<String> flags, Map<String, String> environment) {
-        return start(Quorate.freshFolder(name), flags, environment);
+        return start(Quorate.freshDirectory(name), flags, environment);
     }
 
-    private static ClusterUnderTest start(Path folder, Stream<String> flags, Map<String, String> environment) {
-        ClusterUnderTest cluster = new ClusterUnderTest(folder, PortBlock.free(), flags.toList(), environment);
+    private static ClusterUnderTest start(Path directory, Stream<String> flags, Map<String, String> environment) {
+        ClusterUnderTest cluster = new ClusterUnderTest(directory, PortBlock.free(), flags.toList(), environment);
         boolean whole = false;
         try {
             cluster.awaitReady();
-            cluster.awaitWhole(READY_LIMIT);
+            cluster.awaitHealthy(READY_LIMIT);
             whole = true;
             return cluster;
         } finally {
@@ -100,18 +100,18 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     private Process launch() {
-        List<String> arguments = new ArrayList<>(List.of("up", "--data", folder.toString(), "--port"));
+        List<String> arguments = new ArrayList<>(List.of("up", "--data", directory.toString(), "--port"));
         arguments.add(Integer.toString(port));
         arguments.addAll(flags);
         return Quorate.start(output(), environment, arguments);
     }
 
     private Path output() {
-        return folder.resolve("up.txt");
+        return directory.resolve("up.txt");
     }
 
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     /** The port of the first controller. */
@@ -135,7 +135,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Waits until every partition has a leader and as many live replicas as it should have. */
-    public void awaitWhole(Duration limit) {
+    public void awaitHealthy(Duration limit) {
         await("every partition is healthy").atMost(limit).untilAsserted(() -> {
             JsonNode summary = partitions().path("summary");
             assertThat(List.of("underReplicated", "leaderless", "moving"))
@@ -150,7 +150,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     private List<ProcessHandle> killAll() {
-        List<ProcessHandle> processes = new ArrayList<>(parts());
+        List<ProcessHandle> processes = new ArrayList<>(nodeProcesses());
         processes.add(up.toHandle());
         processes.forEach(ProcessHandle::destroyForcibly);
         return processes;
@@ -176,38 +176,40 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Suspends a node with SIGSTOP. */
     public void pause(String id) {
-        tell("pause", id);
+        control("pause", id);
     }
 
     /** Resumes a suspended node. */
     public void resume(String id) {
-        tell("resume", id);
+        control("resume", id);
     }
 
     /** Shuts a node down gracefully. */
     public void stop(String id) {
-        tell("stop", id);
+        control("stop", id);
     }
 
     /** Restarts a node. */
     public void start(String id) {
-        tell("start", id);
+        control("start", id);
     }
 
-    private void tell(String verb, String id) {
-        Quorate.Ended ended = Quorate.run(verb, id, "--data", folder.toString());
-        assertThat(ended.exitCode()).as("%s %s: %s", verb, id, ended.output()).isZero();
+    private void control(String command, String id) {
+        Quorate.Ended ended = Quorate.run(command, id, "--data", directory.toString());
+        assertThat(ended.exitCode())
+                .as("%s %s: %s", command, id, ended.output())
+                .isZero();
     }
 
     private ProcessHandle process(String id) {
-        return Stream.of(folder.resolve(id).resolve("pid"))
+        return Stream.of(directory.resolve(id).resolve("pid"))
                 .flatMap(this::living)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(id + " is not running"));
     }
 
-    private List<ProcessHandle> parts() {
-        try (Stream<Path> children = Files.list(folder)) {
+    private List<ProcessHandle> nodeProcesses() {
+        try (Stream<Path> children = Files.list(directory)) {
             return children.map(child -> child.resolve("pid"))
                     .flatMap(this::living)
                     .toList();
@@ -224,7 +226,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         try {
             long pid = Long.parseLong(Files.readString(pidFile).strip());
             String command = Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
-            return command.contains(folder.toString()) ? ProcessHandle.of(pid).stream() : Stream.empty();
+            return command.contains(directory.toString()) ? ProcessHandle.of(pid).stream() : Stream.empty();
         } catch (IOException ended) {
             return Stream.empty();
         }
@@ -259,7 +261,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** The ids of the workers that were started. */
     public List<String> workers() {
-        try (Stream<Path> parts = Files.list(folder)) {
+        try (Stream<Path> parts = Files.list(directory)) {
             return parts.map(part -> String.valueOf(part.getFileName()))
                     .filter(id -> id.matches("w\\d+"))
                     .sorted()
@@ -281,10 +283,10 @@ public final class ClusterUnderTest implements AutoCloseable {
     /** Returns the active controller. Standby controllers forward the request to it. */
     public String activeController() {
         return Stream.of("c1", "c2", "c3")
-                .filter(id -> Files.exists(folder.resolve(id)))
+                .filter(id -> Files.exists(directory.resolve(id)))
                 .map(id -> tryGet(id, "/health"))
-                .filter(Answer::isSuccess)
-                .map(Answer::json)
+                .filter(NodeResponse::isSuccess)
+                .map(NodeResponse::json)
                 .filter(health -> health.path("active").asBoolean(false))
                 .map(health -> health.path("id").asString(""))
                 .findFirst()
@@ -307,23 +309,23 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Writes a value through a worker. */
-    public Answer put(String worker, String key, String value) throws IOException {
+    public NodeResponse put(String worker, String key, String value) throws IOException {
         return send(request(worker, "/kv/" + encoded(key))
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString("{\"value\":\"" + value + "\"}")));
     }
 
     /** Reads a key from a worker. */
-    public Answer read(String worker, String key) {
+    public NodeResponse read(String worker, String key) {
         return get(worker, "/kv/" + encoded(key));
     }
 
     /** Reads a key from a worker's own replica. */
-    public Answer readLocal(String worker, String key) {
+    public NodeResponse readLocal(String worker, String key) {
         return get(worker, "/kv/" + encoded(key) + "?consistency=local");
     }
 
-    public Answer get(String id, String target) {
+    public NodeResponse get(String id, String target) {
         try {
             return send(request(id, target));
         } catch (IOException e) {
@@ -332,15 +334,15 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Like {@link #get}, but returns status 0 if there is no response. */
-    public Answer tryGet(String id, String target) {
+    public NodeResponse tryGet(String id, String target) {
         try {
             return send(request(id, target));
         } catch (IOException e) {
-            return new Answer(0, e.toString());
+            return new NodeResponse(0, e.toString());
         }
     }
 
-    public Answer post(String id, String target, String body) {
+    public NodeResponse post(String id, String target, String body) {
         try {
             return send(request(id, target)
                     .header("Content-Type", "application/json")
@@ -351,7 +353,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Sends a key request to a worker, with additional headers and an optional body. */
-    public HttpResponse<String> ask(
+    public HttpResponse<String> sendKeyRequest(
             String worker, String method, String keyAndQuery, Map<String, String> headers, String body)
             throws IOException {
         HttpRequest.Builder request = request(worker, "/kv/" + keyAndQuery);
@@ -375,10 +377,10 @@ public final class ClusterUnderTest implements AutoCloseable {
         return HttpRequest.newBuilder(URI.create(address(id) + target)).timeout(REQUEST_LIMIT);
     }
 
-    private Answer send(HttpRequest.Builder request) throws IOException {
+    private NodeResponse send(HttpRequest.Builder request) throws IOException {
         try {
             var response = http.send(request.build(), BodyHandlers.ofString());
-            return new Answer(response.statusCode(), response.body());
+            return new NodeResponse(response.statusCode(), response.body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -21,7 +21,7 @@ public final class Quorate {
     /** Short-lived processes gain nothing from the optimizing compiler. */
     static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
 
-    private static final long PATIENCE_SECONDS = 90;
+    private static final long TIMEOUT_SECONDS = 90;
     private static final Path DIST =
             Path.of(Objects.requireNonNull(System.getProperty("quorate.dist"), "quorate.dist is not set"));
 
@@ -57,7 +57,7 @@ public final class Quorate {
     }
 
     /** Creates a directory for a cluster or an output file. It is not deleted, so that failures can be investigated. */
-    public static Path freshFolder(String name) {
+    public static Path freshDirectory(String name) {
         try {
             Path target = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath());
             return Files.createTempDirectory(target, name + "-");
@@ -95,10 +95,10 @@ public final class Quorate {
     }
 
     private static Ended run(String program, Map<String, String> environment, List<String> arguments) {
-        Path output = freshFolder("run").resolve("output.txt");
+        Path output = freshDirectory("run").resolve("output.txt");
         Process process = start(program, output, environment, arguments);
         try {
-            boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (!ended) {
                 process.destroyForcibly();
             }

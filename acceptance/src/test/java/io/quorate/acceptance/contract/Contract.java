@@ -36,55 +36,55 @@ public final class Contract {
     }
 
     /** Returns the path template that matches the request. */
-    public String pathOf(Exchanged exchanged) {
+    public String pathOf(RecordedExchange exchanged) {
         return document.template(exchanged.path()).orElse("(unknown)");
     }
 
     /** Returns the deviations from the document. */
-    public List<String> complaints(Exchanged exchanged) {
+    public List<String> violations(RecordedExchange exchanged) {
         Optional<String> path = document.template(exchanged.path());
         Optional<DocumentedCall> operation = document.operation(exchanged.method(), exchanged.path());
         if (operation.isPresent()) {
             JsonNode response = operation.get().response(exchanged.status());
             return response.isMissingNode()
                     ? List.of("the status " + exchanged.status() + " is not documented for " + operation.get())
-                    : complaints(response, exchanged);
+                    : violations(response, exchanged);
         }
         int wanted = path.isPresent() ? 405 : 404;
         JsonNode response =
                 document.components().path("responses").path(path.isPresent() ? "MethodNotAllowed" : "NoSuchPath");
-        List<String> complaints = new ArrayList<>(complaints(response, exchanged));
+        List<String> violations = new ArrayList<>(violations(response, exchanged));
         if (exchanged.status() != wanted) {
-            complaints.add("the operation is undocumented, but the status is not " + wanted);
+            violations.add("the operation is undocumented, but the status is not " + wanted);
         }
-        path.ifPresent(documented -> allow(documented, exchanged, complaints));
-        return complaints;
+        path.ifPresent(documented -> allow(documented, exchanged, violations));
+        return violations;
     }
 
-    private void allow(String path, Exchanged exchanged, List<String> complaints) {
+    private void allow(String path, RecordedExchange exchanged, List<String> violations) {
         Set<String> allowed =
                 Arrays.stream(exchanged.header("Allow").split(",\\s*")).collect(Collectors.toCollection(TreeSet::new));
         if (!allowed.equals(document.methods(path))) {
-            complaints.add(path + " allows " + allowed + ", but the document lists " + document.methods(path));
+            violations.add(path + " allows " + allowed + ", but the document lists " + document.methods(path));
         }
     }
 
-    private List<String> complaints(JsonNode response, Exchanged exchanged) {
-        List<String> complaints = new ArrayList<>();
-        headers(response.path("headers"), exchanged, complaints);
+    private List<String> violations(JsonNode response, RecordedExchange exchanged) {
+        List<String> violations = new ArrayList<>();
+        headers(response.path("headers"), exchanged, violations);
         boolean bodiless =
                 exchanged.method().equals("HEAD") || response.path("content").isMissingNode();
         if (bodiless) {
             if (exchanged.body().length > 0) {
-                complaints.add("unexpected body");
+                violations.add("unexpected body");
             }
         } else {
-            body(response.path("content"), exchanged, complaints);
+            body(response.path("content"), exchanged, violations);
         }
-        return complaints;
+        return violations;
     }
 
-    private void headers(JsonNode documented, Exchanged exchanged, List<String> complaints) {
+    private void headers(JsonNode documented, RecordedExchange exchanged, List<String> violations) {
         Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         known.addAll(OF_HTTP);
         for (var each : documented.properties()) {
@@ -93,61 +93,61 @@ public final class Contract {
             Optional<String> value = exchanged.headers().firstValue(each.getKey());
             if (value.isPresent()) {
                 schemas.complaints(header.path("schema"), StringNode.valueOf(value.get()))
-                        .forEach(wrong -> complaints.add("the header " + each.getKey() + ": " + wrong));
+                        .forEach(wrong -> violations.add("the header " + each.getKey() + ": " + wrong));
             } else if (header.path("required").asBoolean(false)) {
-                complaints.add("the header " + each.getKey() + " is missing");
+                violations.add("the header " + each.getKey() + " is missing");
             }
         }
         exchanged.headers().map().keySet().stream()
                 .filter(name -> !known.contains(name))
-                .forEach(name -> complaints.add("the header " + name + " is not documented"));
+                .forEach(name -> violations.add("the header " + name + " is not documented"));
     }
 
-    private void body(JsonNode content, Exchanged exchanged, List<String> complaints) {
+    private void body(JsonNode content, RecordedExchange exchanged, List<String> violations) {
         String type = exchanged.mediaType();
         JsonNode documented = content.path(content.has(type) ? type : "*/*");
         if (documented.isMissingNode()) {
-            complaints.add("the type " + type + " is not documented");
+            violations.add("the type " + type + " is not documented");
         } else if (type.equals(LINES)) {
             exchanged
                     .text()
                     .lines()
-                    .forEach(line -> json(documented, line.getBytes(StandardCharsets.UTF_8), complaints));
+                    .forEach(line -> json(documented, line.getBytes(StandardCharsets.UTF_8), violations));
         } else if (type.endsWith("json")) {
-            json(documented, exchanged.body(), complaints);
+            json(documented, exchanged.body(), violations);
         }
     }
 
-    private void json(JsonNode documented, byte[] json, List<String> complaints) {
+    private void json(JsonNode documented, byte[] json, List<String> violations) {
         try {
-            complaints.addAll(schemas.complaints(documented.path("schema"), MAPPER.readTree(json)));
+            violations.addAll(schemas.complaints(documented.path("schema"), MAPPER.readTree(json)));
         } catch (JacksonException malformed) {
-            complaints.add("the body is not valid JSON: " + malformed.getOriginalMessage());
+            violations.add("the body is not valid JSON: " + malformed.getOriginalMessage());
         }
     }
 
     /** Validates the document's own request and response examples. */
-    public List<String> complaintsOfExamples() {
-        List<String> complaints = new ArrayList<>();
+    public List<String> exampleViolations() {
+        List<String> violations = new ArrayList<>();
         document.components()
                 .path("responses")
                 .properties()
                 .forEach(response -> response.getValue()
                         .path("content")
                         .properties()
-                        .forEach(content -> examples(response.getKey(), content.getValue(), complaints)));
+                        .forEach(content -> examples(response.getKey(), content.getValue(), violations)));
         for (DocumentedCall operation : document.operations()) {
             operation
                     .description()
                     .path("requestBody")
                     .path("content")
                     .properties()
-                    .forEach(content -> examples(operation.toString(), content.getValue(), complaints));
+                    .forEach(content -> examples(operation.toString(), content.getValue(), violations));
         }
-        return complaints;
+        return violations;
     }
 
-    private void examples(String where, JsonNode content, List<String> complaints) {
+    private void examples(String where, JsonNode content, List<String> violations) {
         List<JsonNode> examples = new ArrayList<>();
         if (content.has("example")) {
             examples.add(content.path("example"));
@@ -155,7 +155,7 @@ public final class Contract {
         content.path("examples").forEach(example -> examples.add(example.path("value")));
         for (JsonNode example : examples) {
             schemas.complaints(content.path("schema"), example)
-                    .forEach(wrong -> complaints.add("the example of " + where + ": " + wrong));
+                    .forEach(wrong -> violations.add("the example of " + where + ": " + wrong));
         }
     }
 }

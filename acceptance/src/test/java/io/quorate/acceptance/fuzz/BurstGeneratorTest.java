@@ -22,7 +22,7 @@ class BurstGeneratorTest {
                  {"example":{"worker":"w1","cluster":null,"sequence":1}}}}}}},
              "components":{"parameters":{"Confirm":{"name":"confirm","in":"query","example":"yes"}}}}""";
 
-    private final Vocabulary vocabulary = Vocabulary.of(List.of(document()));
+    private final RequestDictionary vocabulary = RequestDictionary.of(List.of(document()));
     private final BurstGenerator generator = new BurstGenerator(5, vocabulary, 3);
 
     @Test

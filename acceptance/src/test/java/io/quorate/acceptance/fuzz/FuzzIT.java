@@ -16,14 +16,14 @@ class FuzzIT {
     @Test
     void ten_thousand_random_requests_get_valid_responses_and_the_cluster_survives(TestReporter reporter)
             throws IOException {
-        Path folder = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
+        Path directory = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
                 .resolve("fuzz");
         StringWriter printed = new StringWriter();
 
         int exitCode = FuzzMain.commandLine(false)
                 .setOut(new PrintWriter(printed))
                 .setErr(new PrintWriter(printed))
-                .execute("--requests=10000", "--seed=20", "--data=" + folder, "--port=" + PortBlock.free());
+                .execute("--requests=10000", "--seed=20", "--data=" + directory, "--port=" + PortBlock.free());
 
         reporter.publishEntry("fuzz", printed.toString());
         assertThat(exitCode).as(printed.toString()).isZero();

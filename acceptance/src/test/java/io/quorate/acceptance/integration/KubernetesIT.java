@@ -47,7 +47,7 @@ class KubernetesIT {
     private static final String LOSES_ITS_DISK = "quorate-worker-2";
 
     private final Programs programs = new Programs();
-    private final Path hosts = programs.folder.resolve("hosts");
+    private final Path hosts = programs.directory.resolve("hosts");
     private final Map<String, String> addresses = new TreeMap<>();
     private final Map<String, Process> running = new TreeMap<>();
     private final Map<String, StatefulSet> sets = new TreeMap<>();
@@ -57,18 +57,18 @@ class KubernetesIT {
         programs.close();
     }
 
-    private List<HasMetadata> manifests(String folder) throws IOException {
+    private List<HasMetadata> manifests(String directory) throws IOException {
         String yaml = programs.run(List.of(
                 "kubectl",
                 "kustomize",
-                Path.of("../deploy", folder).toRealPath().toString()));
+                Path.of("../deploy", directory).toRealPath().toString()));
         return new KubernetesSerialization().unmarshal(yaml);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
-    void theManifestsHaveNoUnknownFields(String folder) throws IOException {
-        assertThat(manifests(folder))
+    void theManifestsHaveNoUnknownFields(String directory) throws IOException {
+        assertThat(manifests(directory))
                 .hasSize(7)
                 .allSatisfy(each -> assertThat(each.toString())
                         .contains("additionalProperties={}")
@@ -77,8 +77,8 @@ class KubernetesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
-    void theReadinessProbePacesARollingUpdate(String folder) throws IOException {
-        assertThat(manifests(folder).stream()
+    void theReadinessProbePacesARollingUpdate(String directory) throws IOException {
+        assertThat(manifests(directory).stream()
                         .filter(StatefulSet.class::isInstance)
                         .map(each -> readiness((StatefulSet) each)))
                 .hasSize(2)
@@ -128,7 +128,7 @@ class KubernetesIT {
             }
             Programs.awaitHealthy("http://" + addresses.get(PODS.getFirst()) + ":8000");
             client.getOutputStream().close();
-            assertThat(client.onExit()).succeedsWithin(Programs.PATIENCE);
+            assertThat(client.onExit()).succeedsWithin(Programs.TIMEOUT);
             assertThat(client.exitValue()).as(programs.printed("client")).isZero();
         }
     }
@@ -195,7 +195,7 @@ class KubernetesIT {
                 + container.getPorts().getFirst().getContainerPort()
                 + container.getReadinessProbe().getHttpGet().getPath();
         await(pod)
-                .atMost(Programs.PATIENCE)
+                .atMost(Programs.TIMEOUT)
                 .pollDelay(Duration.ofSeconds(seconds))
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()

@@ -99,8 +99,8 @@ class MigrationIT {
     @Test
     void importsARedisShardOverMutualTlsWithAWarning() throws IOException, GeneralSecurityException {
         try (Programs programs = new Programs()) {
-            writeCertificates(programs.folder);
-            Files.writeString(programs.folder.resolve("hosts"), "127.0.0.1 shop_cache_1 shop_cache_2 other\n");
+            writeCertificates(programs.directory);
+            Files.writeString(programs.directory.resolve("hosts"), "127.0.0.1 shop_cache_1 shop_cache_2 other\n");
             programs.start(
                     "redis",
                     Map.of(),
@@ -126,17 +126,17 @@ class MigrationIT {
         }
     }
 
-    private static void writeCertificates(Path folder) throws IOException, GeneralSecurityException {
+    private static void writeCertificates(Path directory) throws IOException, GeneralSecurityException {
         Duration life = Duration.ofDays(1);
         CertificateAuthority authority = CertificateAuthority.create("test", life);
         Files.writeString(
-                folder.resolve("ca.pem"),
+                directory.resolve("ca.pem"),
                 pem("CERTIFICATE", authority.certificate().getEncoded()));
         for (String name : List.of("server", "client")) {
             CertificateAuthority.Issued issued =
                     authority.issue(new Subject(Subject.Kind.WORKER, name), List.of("shop_cache_1"), life);
             Files.writeString(
-                    folder.resolve(name + ".pem"),
+                    directory.resolve(name + ".pem"),
                     pem("CERTIFICATE", issued.certificate().getEncoded())
                             + pem("PRIVATE KEY", issued.key().getEncoded()));
         }
@@ -161,7 +161,7 @@ class MigrationIT {
     void aBatchFileMayBeLargerThanTheHeap(TestCluster cluster) throws IOException {
         try (Programs programs = new Programs()) {
             String item = "{\"op\":\"put\",\"key\":\"k\",\"value\":\"" + "v".repeat(1_000) + "\"}\n";
-            Files.writeString(programs.folder.resolve("items"), item.repeat(40_000) + "{}");
+            Files.writeString(programs.directory.resolve("items"), item.repeat(40_000) + "{}");
 
             assertThat(printed(programs, "-Xmx32m", "quorate batch items --controller " + cluster.address("c1"), 2))
                     .contains("Item 40000", "Nothing was sent.");
@@ -180,13 +180,13 @@ class MigrationIT {
                                     .formatted(at, port + 1)));
             Programs.eventually(() -> programs.run(Programs.words("etcdctl put /a/b c --endpoints " + at)));
             Files.writeString(
-                    programs.folder.resolve("etcd.json"),
+                    programs.directory.resolve("etcd.json"),
                     programs.run(Programs.words("etcdctl get / --prefix -w json --endpoints " + at)));
 
             programs.run(Programs.words("quorate import etcd.json --controller " + cluster.address("c1")));
 
             Files.writeString(
-                    programs.folder.resolve("keys.json"),
+                    programs.directory.resolve("keys.json"),
                     programs.run(Programs.words("etcdctl get / --prefix --keys-only -w json --endpoints " + at)));
             assertThat(printed(programs, "", "quorate import keys.json --controller " + cluster.address("c1"), 2))
                     .contains("--keys-only");

@@ -27,17 +27,17 @@ import tools.jackson.databind.json.JsonMapper;
 /** The programs that a test starts. Each writes its output to a file and is killed when the test ends. */
 final class Programs implements AutoCloseable {
     static final String QUORATE = System.getProperty("quorate.dist") + "/bin/quorate";
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    final Path folder = Quorate.freshFolder("programs");
+    final Path directory = Quorate.freshDirectory("programs");
     private final List<Process> started = new CopyOnWriteArrayList<>();
 
     Process start(String name, Map<String, String> environment, List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve(name + ".txt").toFile()));
+                        directory.resolve(name + ".txt").toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         builder.environment().putAll(environment);
@@ -57,14 +57,14 @@ final class Programs implements AutoCloseable {
     String run(List<String> command) throws IOException {
         String name = "run-" + started.size();
         Process process = start(name, Map.of(), command);
-        assertThat(process.onExit()).succeedsWithin(PATIENCE);
+        assertThat(process.onExit()).succeedsWithin(TIMEOUT);
         assertThat(process.exitValue()).as(() -> command + ": " + printed(name)).isZero();
         return printed(name);
     }
 
     String printed(String name) {
         try {
-            return Files.readString(folder.resolve(name + ".txt"));
+            return Files.readString(directory.resolve(name + ".txt"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -81,7 +81,7 @@ final class Programs implements AutoCloseable {
     }
 
     static void eventually(org.awaitility.core.ThrowingRunnable check) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(250))
                 .ignoreExceptions()
                 .untilAsserted(check);

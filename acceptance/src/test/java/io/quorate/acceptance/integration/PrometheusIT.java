@@ -38,9 +38,9 @@ class PrometheusIT {
             List<String> targets = Stream.of("c1", "w1", "w2", "w3")
                     .map(id -> '"' + URI.create(cluster.address(id)).getAuthority() + '"')
                     .toList();
-            Files.copy(DEPLOY.resolve("prometheus/alerts.yml"), programs.folder.resolve("alerts.yml"));
+            Files.copy(DEPLOY.resolve("prometheus/alerts.yml"), programs.directory.resolve("alerts.yml"));
             Files.writeString(
-                    programs.folder.resolve("p.yml"),
+                    programs.directory.resolve("p.yml"),
                     Files.readString(DEPLOY.resolve("prometheus/prometheus.yml"))
                             .replaceFirst("targets: .*", "targets: " + targets));
             programs.start(

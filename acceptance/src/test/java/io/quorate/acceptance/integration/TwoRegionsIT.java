@@ -39,7 +39,7 @@ class TwoRegionsIT {
 
     @Test
     void aStretchedClusterLeadsInItsLeaderRegionReadsLocallyAndFailsAsStatusPredicts() throws IOException {
-        try (Ocean ocean = new Ocean();
+        try (WanLink ocean = new WanLink();
                 QuorateClient eu = at(ocean.address("eu", 8001));
                 QuorateClient us = at(ocean.address("us", 8001))) {
             String controller = ocean.address("eu", 8000);
@@ -130,7 +130,7 @@ class TwoRegionsIT {
     /** Repeats the step every two seconds during the network partition, and fails on its first failure. */
     private static void throughout(Runnable step) {
         await().during(CUT)
-                .atMost(CUT.plus(Programs.PATIENCE))
+                .atMost(CUT.plus(Programs.TIMEOUT))
                 .pollInterval(Duration.ofSeconds(2))
                 .until(() -> {
                     step.run();
@@ -140,7 +140,7 @@ class TwoRegionsIT {
 
     @Test
     void twoMirroredClustersConvergeAfterANetworkPartition() throws IOException {
-        try (Ocean ocean = new Ocean();
+        try (WanLink ocean = new WanLink();
                 QuorateClient eu = cluster(ocean, "eu");
                 QuorateClient us = cluster(ocean, "us")) {
             String metrics = ocean.address("eu", 8090) + "/metrics";
@@ -181,7 +181,7 @@ class TwoRegionsIT {
         }
     }
 
-    private static QuorateClient cluster(Ocean ocean, String region) throws IOException {
+    private static QuorateClient cluster(WanLink ocean, String region) throws IOException {
         ocean.start(region, region, "quorate up --workers 3 --partitions 4 --data " + region);
         Programs.awaitHealthy(ocean.address(region, 8000));
         return QuorateClient.builder()

@@ -33,12 +33,13 @@ class UnderscoredHostsIT {
     @Test
     void nodesAndClientsReachEachOtherAndCertificatesAreStillChecked() throws Exception {
         Files.writeString(
-                programs.folder.resolve("hosts"), "127.0.0.1 stack_c1 stack_c2 stack_c3 stack_other " + WORKER + "\n");
+                programs.directory.resolve("hosts"),
+                "127.0.0.1 stack_c1 stack_c2 stack_c3 stack_other " + WORKER + "\n");
         CertificateAuthority ca = CertificateAuthority.create("Test", DAY);
         certify(ca, new Subject(Subject.Kind.CONTROLLER, "c1"), "stack_c1");
         certify(ca, new Subject(Subject.Kind.CONTROLLER, "c2"), "stack_c2");
         certify(ca, new Subject(Subject.Kind.WORKER, "w1"), "*.1.7fk2");
-        new PemDirectory(programs.folder.resolve("other")).write(CertificateAuthority.create("Other", DAY));
+        new PemDirectory(programs.directory.resolve("other")).write(CertificateAuthority.create("Other", DAY));
         String group = "c1@stack_c1:%d:%d,c2@stack_c2:%d:%d,c3@stack_c3:%d:%d"
                 .formatted(port, port + 1_000, port + 1, port + 1_001, port + 2, port + 1_002);
         Map<String, String> settings =
@@ -73,7 +74,8 @@ class UnderscoredHostsIT {
     }
 
     private void certify(CertificateAuthority ca, Subject whom, String host) throws Exception {
-        new PemDirectory(programs.folder.resolve("tls/" + whom.name())).write(ca, ca.issue(whom, List.of(host), DAY));
+        new PemDirectory(programs.directory.resolve("tls/" + whom.name()))
+                .write(ca, ca.issue(whom, List.of(host), DAY));
     }
 
     private void start(String role, String id, Map<String, String> settings) throws IOException {
@@ -83,13 +85,14 @@ class UnderscoredHostsIT {
     }
 
     /** Returns the output of a command that trusts the CA in this directory. */
-    private String quorate(String command, String controller, String caFolder) throws IOException {
-        Files.deleteIfExists(programs.folder.resolve("cli.txt"));
+    private String quorate(String command, String controller, String caDirectory) throws IOException {
+        Files.deleteIfExists(programs.directory.resolve("cli.txt"));
         Process process = programs.start(
                 "cli",
                 Map.of("QUORATE_JAVA_OPTS", JAVA_OPTIONS),
-                Programs.words("quorate " + command + " --controller " + controller + " --ca " + caFolder + "/ca.crt"));
-        assertThat(process.onExit()).succeedsWithin(Programs.PATIENCE);
+                Programs.words(
+                        "quorate " + command + " --controller " + controller + " --ca " + caDirectory + "/ca.crt"));
+        assertThat(process.onExit()).succeedsWithin(Programs.TIMEOUT);
         return programs.printed("cli");
     }
 }

@@ -43,10 +43,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** Role-based access control on a cluster that requires authentication. */
 @SuppressWarnings("deprecation")
 class AccessIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Path FOLDER = Quorate.freshFolder("access-files");
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Path DIRECTORY = Quorate.freshDirectory("access-files");
     private static final ClusterUnderTest CLUSTER = cluster();
-    private static final SSLContext TLS = CaCertificates.trusted(FOLDER.resolve("c1/ca.crt"));
+    private static final SSLContext TLS = CaCertificates.trusted(DIRECTORY.resolve("c1/ca.crt"));
     private static final HttpClient HTTP =
             HttpClient.newBuilder().sslContext(TLS).build();
     private static final Map<String, String> TOKENS = new TreeMap<>();
@@ -59,15 +59,15 @@ class AccessIT {
             CertificateAuthority authority = CertificateAuthority.create("Test", Duration.ofDays(60));
             for (String id : List.of("c1", "w1", "w2", "w3", "w4")) {
                 Subject part = new Subject(id.equals("c1") ? Subject.Kind.CONTROLLER : Subject.Kind.WORKER, id);
-                new PemDirectory(FOLDER.resolve(id))
+                new PemDirectory(DIRECTORY.resolve(id))
                         .write(authority, authority.issue(part, List.of("127.0.0.1"), Duration.ofDays(60)));
             }
-            Path password =
-                    Files.writeString(FOLDER.resolve("password"), "\uFEFFcorrect horse\r\n", StandardCharsets.UTF_16LE);
+            Path password = Files.writeString(
+                    DIRECTORY.resolve("password"), "\uFEFFcorrect horse\r\n", StandardCharsets.UTF_16LE);
             return ClusterUnderTest.inOneProcess(
                     "access",
                     "--tls-dir",
-                    FOLDER.toString(),
+                    DIRECTORY.toString(),
                     "--admin-password-file",
                     password.toString(),
                     "--allow-flush",
@@ -85,7 +85,7 @@ class AccessIT {
     @BeforeAll
     static void makeUsers() {
         await("the administrator exists")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(ask("GET", "/admin/access", "", "").body()).contains("\"admin\":{\"roles\""));
         Map<String, String> roles = Map.of(
@@ -105,7 +105,7 @@ class AccessIT {
                         .statusCode())
                 .isEqualTo(200);
         await("every worker requires authentication")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> List.of("w1", "w2", "w3", "w4").stream()
                         .allMatch(worker -> status("", "GET", address(worker) + "/kv/x") == 401));
     }
@@ -133,7 +133,7 @@ class AccessIT {
     void every_redis_command_is_authorized_by_role() {
         try (Jedis nobody = redis("")) {
             commands()
-                    .forEach(command -> assertThat(answer(nobody, command, "app/x"))
+                    .forEach(command -> assertThat(response(nobody, command, "app/x"))
                             .as("%s, nobody", command.name())
                             .startsWith("NOAUTH "));
         }
@@ -141,9 +141,9 @@ class AccessIT {
             try (Jedis client = redis(user)) {
                 commands().forEach(command -> {
                     for (String key : List.of("app/x", "other")) {
-                        String answer = answer(client, command, key);
-                        assertThat(answer.startsWith("NOPERM "))
-                                .as("%s %s by %s: %s", command.name(), key, user, answer)
+                        String response = response(client, command, key);
+                        assertThat(response.startsWith("NOPERM "))
+                                .as("%s %s by %s: %s", command.name(), key, user, response)
                                 .isNotEqualTo(mayUse(user, command, key.equals("app/x")));
                     }
                 });
@@ -193,7 +193,7 @@ class AccessIT {
     }
 
     /** Sends the command with its minimum arity and returns the error reply, or an empty string. */
-    private static String answer(Jedis client, CommandSpec command, String key) {
+    private static String response(Jedis client, CommandSpec command, String key) {
         List<String> words = new ArrayList<>();
         for (int place = 1; place < Math.abs(command.arity()); place++) {
             boolean isKey = command.firstKey() > 0
@@ -252,7 +252,7 @@ class AccessIT {
                 .replaceAll(".*\"token\":\"([^\"]*)\".*", "$1");
         try (Jedis client = jedis("w2")) {
             await("the worker knows the user")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> client.auth("leaver", token).equals("OK"));
             client.set("app/leaver", "1");
@@ -297,9 +297,9 @@ class AccessIT {
 
             assertThat(foreign.statusCode()).as(foreign.body()).isEqualTo(403);
             assertThat(own.statusCode()).as(own.body()).isEqualTo(200);
-            Path audit = CLUSTER.folder().resolve(worker + "/data/.quorate/audit.log");
+            Path audit = CLUSTER.directory().resolve(worker + "/data/.quorate/audit.log");
             await("the refusal is audited")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> Files.readString(audit).contains("\"write app/n\",\"outcome\":\"forbidden\""));
         }

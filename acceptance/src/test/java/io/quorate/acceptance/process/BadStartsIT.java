@@ -46,7 +46,7 @@ class BadStartsIT {
     void a_port_in_use_is_reported() throws IOException {
         int port = PortBlock.free();
         try (ServerSocket taken = new ServerSocket(port + 2, 1, InetAddress.getLoopbackAddress())) {
-            Quorate.Ended up = up(Quorate.freshFolder("taken"), "--port", Integer.toString(port));
+            Quorate.Ended up = up(Quorate.freshDirectory("taken"), "--port", Integer.toString(port));
 
             assertFails(up, Integer.toString(taken.getLocalPort()), "w2");
         }
@@ -54,48 +54,48 @@ class BadStartsIT {
 
     @Test
     void the_directory_of_a_running_cluster_is_rejected() {
-        Quorate.Ended second = up(cluster.folder());
+        Quorate.Ended second = up(cluster.directory());
 
-        assertFails(second, "already running in", cluster.folder().toString());
+        assertFails(second, "already running in", cluster.directory().toString());
     }
 
     @Test
     void a_directory_that_cannot_be_created_is_rejected() throws IOException {
-        Path file = Files.createFile(Quorate.freshFolder("no-folder").resolve("file"));
+        Path file = Files.createFile(Quorate.freshDirectory("no-folder").resolve("file"));
 
         assertFails(up(file.resolve("data"), "--port", Integer.toString(PortBlock.free())), file.toString());
     }
 
     @Test
     void the_directory_of_a_running_worker_is_rejected() {
-        Quorate.Ended second = worker(cluster.folder().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
+        Quorate.Ended second = worker(cluster.directory().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
 
-        assertFails(second, cluster.folder().resolve("w1").toString());
+        assertFails(second, cluster.directory().resolve("w1").toString());
     }
 
     @Test
     void a_write_quorum_above_the_worker_count_is_rejected() {
-        Quorate.Ended up = up(Quorate.freshFolder("few"), "--workers", "1", "--write-quorum", "2");
+        Quorate.Ended up = up(Quorate.freshDirectory("few"), "--workers", "1", "--write-quorum", "2");
 
         assertFails(up, "write quorum");
     }
 
     @Test
     void a_write_quorum_above_the_replica_count_is_rejected() {
-        Quorate.Ended up = up(Quorate.freshFolder("few"), "--replicas", "2", "--write-quorum", "3");
+        Quorate.Ended up = up(Quorate.freshDirectory("few"), "--replicas", "2", "--write-quorum", "3");
 
         assertFails(up, "WRITE_QUORUM");
     }
 
     @Test
     void settings_that_conflict_with_the_existing_cluster_are_rejected() {
-        assertFails(up(ended.folder(), "--controllers", "3"), "--controllers 1, not 3");
-        assertFails(up(ended.folder(), "--partitions", "8"), "--partitions 64, not 8");
+        assertFails(up(ended.directory(), "--controllers", "3"), "--controllers 1, not 3");
+        assertFails(up(ended.directory(), "--partitions", "8"), "--partitions 64, not 8");
     }
 
     @Test
     void a_worker_directory_from_another_cluster_is_rejected() {
-        Quorate.Ended worker = worker(ended.folder().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
+        Quorate.Ended worker = worker(ended.directory().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
 
         // Only the controller can detect this, so the worker has already printed its address.
         assertThat(worker.exitCode()).as(worker.output()).isNotZero();

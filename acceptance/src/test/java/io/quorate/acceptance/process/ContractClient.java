@@ -2,12 +2,12 @@ package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.cluster.Answer;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.NodeResponse;
 import io.quorate.acceptance.contract.Contract;
 import io.quorate.acceptance.contract.Document;
 import io.quorate.acceptance.contract.DocumentedCall.Sample;
-import io.quorate.acceptance.contract.Exchanged;
+import io.quorate.acceptance.contract.RecordedExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -56,18 +56,18 @@ final class ContractClient implements AutoCloseable {
         return Set.copyOf(seen);
     }
 
-    Exchanged send(String id, String method, String target, String... headers) {
+    RecordedExchange send(String id, String method, String target, String... headers) {
         return send(id, method, target, headers, "");
     }
 
-    Exchanged sendJson(String id, String method, String target, String body, String... headers) {
+    RecordedExchange sendJson(String id, String method, String target, String body, String... headers) {
         String[] all = Arrays.copyOf(headers, headers.length + 2);
         all[headers.length] = "Content-Type";
         all[headers.length + 1] = "application/json";
         return send(id, method, target, all, body);
     }
 
-    Exchanged send(String id, Sample sample) {
+    RecordedExchange send(String id, Sample sample) {
         return send(
                 id,
                 sample.method(),
@@ -79,24 +79,24 @@ final class ContractClient implements AutoCloseable {
     }
 
     /** Fails if the response does not match the document. */
-    private Exchanged send(String id, String method, String target, String[] headers, String body) {
+    private RecordedExchange send(String id, String method, String target, String[] headers, String body) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(cluster.address(id) + target)).timeout(REQUEST_LIMIT);
         if (headers.length > 0) {
             request.headers(headers);
         }
-        Exchanged exchanged = exchange(method, target, request.method(method, BodyPublishers.ofString(body)));
-        assertThat(contractOf(id).complaints(exchanged))
+        RecordedExchange exchanged = exchange(method, target, request.method(method, BodyPublishers.ofString(body)));
+        assertThat(contractOf(id).violations(exchanged))
                 .as("%s: %s", id, exchanged)
                 .isEmpty();
         seen.add(method + " " + contractOf(id).pathOf(exchanged) + " " + exchanged.status());
         return exchanged;
     }
 
-    private Exchanged exchange(String method, String target, HttpRequest.Builder request) {
+    private RecordedExchange exchange(String method, String target, HttpRequest.Builder request) {
         try {
-            var answer = http.send(request.build(), BodyHandlers.ofByteArray());
-            return new Exchanged(method, target, answer.statusCode(), answer.headers(), answer.body());
+            var response = http.send(request.build(), BodyHandlers.ofByteArray());
+            return new RecordedExchange(method, target, response.statusCode(), response.headers(), response.body());
         } catch (IOException e) {
             throw new UncheckedIOException(method + " " + target, e);
         } catch (InterruptedException e) {
@@ -106,14 +106,14 @@ final class ContractClient implements AutoCloseable {
     }
 
     /** The replicas of a key in a cluster with three replicas. */
-    record Place(String leader, List<String> followers) {}
+    record Placement(String leader, List<String> followers) {}
 
-    Place place(String key) {
-        Answer map = cluster.get("c1", "/map?key=" + key);
-        return new Place(map.text("primaryId"), List.of(follower(map, 0), follower(map, 1)));
+    Placement place(String key) {
+        NodeResponse map = cluster.get("c1", "/map?key=" + key);
+        return new Placement(map.text("primaryId"), List.of(follower(map, 0), follower(map, 1)));
     }
 
-    private static String follower(Answer map, int at) {
+    private static String follower(NodeResponse map, int at) {
         return map.json().path("replicaIds").path(at).asString("");
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.InParallel;
 import io.quorate.acceptance.contract.DocumentedCall;
-import io.quorate.acceptance.contract.Exchanged;
+import io.quorate.acceptance.contract.RecordedExchange;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
@@ -40,9 +40,9 @@ class ContractIT {
     void a_cluster_responds_as_documented() {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("contract", FLAGS);
                 ContractClient client = new ContractClient(cluster)) {
-            answersEverything(client);
+            exercisesEveryOperation(client);
             awaitRollout(client, "w1");
-            doesNotKnowWhenFollowersHang(cluster, client);
+            outcomeIsUnknownWhenFollowersHang(cluster, client);
             tooFewAcks(client, cluster::stop);
             end(List.of("w2", "w3"), cluster::kill);
             refusesWithoutQuorum(client);
@@ -89,7 +89,7 @@ class ContractIT {
                 .findFirst()
                 .orElseThrow();
         end.accept("w4");
-        Exchanged few = client.sendJson("w1", "PUT", "/kv/" + key + "?w=all&explain=true", "{\"value\":1}");
+        RecordedExchange few = client.sendJson("w1", "PUT", "/kv/" + key + "?w=all&explain=true", "{\"value\":1}");
         assertThat(few.status()).as("%s", few).isEqualTo(504);
         assertThat(few.text()).contains(":too-few-acks", "\"outcome\":\"applied\"", "\"acks\":2", "\"explanation\":{");
         assertThat(client.send("w2", "GET", "/kv/" + key).text()).contains("\"value\":\"1\"");
@@ -102,13 +102,13 @@ class ContractIT {
         });
     }
 
-    private static void answersEverything(ContractClient client) {
+    private static void exercisesEveryOperation(ContractClient client) {
         for (String id : List.of("w1", "c1")) {
-            assertThat(client.contractOf(id).complaintsOfExamples()).as(id).isEmpty();
+            assertThat(client.contractOf(id).exampleViolations()).as(id).isEmpty();
             client.contractOf(id).document().operations().forEach(operation -> everyMethod(client, id, operation));
         }
         new KeyStatuses(client).run();
-        heard(client);
+        registerWorker(client);
         for (String id : List.of("w1", "c1")) {
             Set<String> answered = client.seen().stream()
                     .map(seen -> seen.substring(0, seen.lastIndexOf(' ')))
@@ -133,7 +133,7 @@ class ContractIT {
     }
 
     /** Registers a worker, to obtain a successful heartbeat response. */
-    private static void heard(ContractClient client) {
+    private static void registerWorker(ContractClient client) {
         String cluster = client.send("c1", "GET", "/health").text().replaceAll(".*\"cluster\":\"([^\"]*)\".*", "$1");
         await("a new worker is registered").atMost(LIMIT).until(() -> {
             Heartbeat heartbeat = new Heartbeat(
@@ -194,17 +194,17 @@ class ContractIT {
     private record Request(String method, String target) {}
 
     /** Writes until the leader times out replicating a write, which leaves its outcome unknown. */
-    private static void doesNotKnowWhenFollowersHang(ClusterUnderTest cluster, ContractClient client) {
+    private static void outcomeIsUnknownWhenFollowersHang(ClusterUnderTest cluster, ContractClient client) {
         String key = "hanging";
-        ContractClient.Place place = client.place(key);
+        ContractClient.Placement place = client.place(key);
         AtomicBoolean unknown = new AtomicBoolean();
         Thread pausing = Thread.ofPlatform().start(() -> place.followers().forEach(cluster::pause));
         long end = System.nanoTime() + LIMIT.toNanos();
         InParallel.map(IntStream.range(0, 8).boxed().toList(), writer -> {
             while (!unknown.get() && System.nanoTime() < end) {
-                Exchanged answer = client.sendJson(place.leader(), "PUT", "/kv/" + key, "{\"value\":1}");
-                if (answer.status() == 504) {
-                    assertThat(answer.header("Quorate-Outcome")).isEqualTo("unknown");
+                RecordedExchange response = client.sendJson(place.leader(), "PUT", "/kv/" + key, "{\"value\":1}");
+                if (response.status() == 504) {
+                    assertThat(response.header("Quorate-Outcome")).isEqualTo("unknown");
                     unknown.set(true);
                 }
             }

@@ -3,8 +3,8 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.acceptance.cluster.Answer;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.NodeResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ class ControllerMappingIT {
 
     @Test
     void the_mapping_of_a_key_lists_its_leader_and_two_other_workers() {
-        Answer map = cluster.get("c1", "/map?key=demo-key");
+        NodeResponse map = cluster.get("c1", "/map?key=demo-key");
 
         assertThat(map.status()).isEqualTo(200);
         assertThat(map.text("key")).isEqualTo("demo-key");
@@ -50,7 +50,7 @@ class ControllerMappingIT {
 
     @Test
     void the_health_of_the_controller_counts_its_workers() {
-        Answer health = cluster.get("c1", "/health");
+        NodeResponse health = cluster.get("c1", "/health");
 
         assertThat(health.status()).isEqualTo(200);
         assertThat(health.body()).startsWith("{\"status\":\"controller up\",\"workers_count\":4");
@@ -58,7 +58,7 @@ class ControllerMappingIT {
 
     @Test
     void all_workers_are_listed_as_up_with_their_addresses() {
-        Answer workers = cluster.get("c1", "/workers");
+        NodeResponse workers = cluster.get("c1", "/workers");
 
         assertThat(ClusterUnderTest.stream(workers.json().path("workers")))
                 .allSatisfy(worker -> {
@@ -74,7 +74,7 @@ class ControllerMappingIT {
     @Test
     void a_worker_reports_its_health_and_id() {
         for (String worker : WORKERS) {
-            Answer health = cluster.get(worker, "/health");
+            NodeResponse health = cluster.get(worker, "/health");
 
             assertThat(health.text("status")).isEqualTo("worker up");
             assertThat(health.text("id")).isEqualTo(worker);
@@ -84,7 +84,7 @@ class ControllerMappingIT {
     @Test
     void a_write_through_any_worker_is_read_from_every_worker() throws IOException {
         for (String writer : WORKERS) {
-            Answer written = cluster.put(writer, "mykey", "hello from " + writer);
+            NodeResponse written = cluster.put(writer, "mykey", "hello from " + writer);
 
             assertThat(written.isSuccess()).as(written.body()).isTrue();
             assertThat(written.text("key")).isEqualTo("mykey");
@@ -92,7 +92,7 @@ class ControllerMappingIT {
             assertThat(written.json().path("replicas").asInt(0)).isEqualTo(3);
             assertThat(written.json().path("quorum").asInt(0)).isEqualTo(2);
             for (String reader : WORKERS) {
-                Answer read = cluster.read(reader, "mykey");
+                NodeResponse read = cluster.read(reader, "mykey");
                 assertThat(read.status()).isEqualTo(200);
                 assertThat(read.text("value")).isEqualTo("hello from " + writer);
                 assertThat(read.text("revision")).isEqualTo(written.text("revision"));
@@ -137,15 +137,15 @@ class ControllerMappingIT {
     void a_replicated_record_wins_only_when_it_is_newer() throws IOException {
         cluster.put("w1", "imported", "mine");
 
-        Answer older = cluster.post("w2", "/replicate/imported", "{\"value\":\"older\",\"originTimeMillis\":5}");
+        NodeResponse older = cluster.post("w2", "/replicate/imported", "{\"value\":\"older\",\"originTimeMillis\":5}");
         assertThat(older.status()).isEqualTo(200);
         assertThat(older.json().path("written").asBoolean(true)).isFalse();
         assertThat(cluster.read("w3", "imported").text("value")).isEqualTo("mine");
 
-        Answer untimed = cluster.post("w2", "/replicate/imported", "{\"value\":\"untimed\"}");
+        NodeResponse untimed = cluster.post("w2", "/replicate/imported", "{\"value\":\"untimed\"}");
         assertThat(untimed.json().path("written").asBoolean(true)).isFalse();
 
-        Answer newer =
+        NodeResponse newer =
                 cluster.post("w2", "/replicate/imported", "{\"value\":\"newer\",\"originTimeMillis\":4000000000000}");
         assertThat(newer.isSuccess()).as(newer.body()).isTrue();
         assertThat(cluster.read("w3", "imported").text("value")).isEqualTo("newer");
@@ -155,7 +155,7 @@ class ControllerMappingIT {
     void a_pull_with_nothing_to_repair_reports_no_repairs() throws IOException {
         cluster.put("w1", "pulled", "whole");
 
-        Answer pull = cluster.post("w2", "/pull", "");
+        NodeResponse pull = cluster.post("w2", "/pull", "");
 
         assertThat(pull.status()).isEqualTo(200);
         assertThat(pull.json().path("partitions").asInt(0)).isPositive();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
-import io.quorate.acceptance.process.CountingLoad.Way;
+import io.quorate.acceptance.process.CountingLoad.Method;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -19,42 +19,42 @@ import org.junit.jupiter.api.TestReporter;
 /** 64 clients increment each of four counters while the counters' leader is killed. */
 @Tag("quick")
 class CountersIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** The number of acknowledged increments per method before the leader is killed, and again afterwards. */
-    private static final Map<Way, Integer> BEFORE =
-            Map.of(Way.ADD, 1_000, Way.ADD_ONCE, 1_000, Way.COMPARE_AND_SET, 60, Way.COMPARE_AND_SET_ONCE, 60);
+    private static final Map<Method, Integer> BEFORE = Map.of(
+            Method.ADD, 1_000, Method.ADD_ONCE, 1_000, Method.COMPARE_AND_SET, 60, Method.COMPARE_AND_SET_ONCE, 60);
 
     @Test
     void every_increment_is_applied_once_although_the_leader_is_killed(TestReporter reporter)
             throws InterruptedException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("counters")) {
-            long endNanos = System.nanoTime() + PATIENCE.toNanos();
-            List<CountingLoad> loads = Stream.of(Way.values())
+            long endNanos = System.nanoTime() + TIMEOUT.toNanos();
+            List<CountingLoad> loads = Stream.of(Method.values())
                     .map(way -> new CountingLoad(cluster, way, key(way), () -> System.nanoTime() < endNanos))
                     .toList();
             loads.forEach(CountingLoad::start);
             loads.forEach(load -> awaitMore(load, 0));
-            String leader = cluster.get("c1", "/map?key=" + key(Way.ADD)).text("primaryId");
+            String leader = cluster.get("c1", "/map?key=" + key(Method.ADD)).text("primaryId");
             cluster.kill(leader);
             for (CountingLoad load : loads) {
                 awaitMore(load, load.applied());
                 load.end();
             }
             cluster.start(leader);
-            cluster.awaitWhole(Duration.ofSeconds(60));
+            cluster.awaitHealthy(Duration.ofSeconds(60));
             loads.forEach(load -> check(load, count(cluster, key(load.way())), reporter));
         }
     }
 
     /** All counters have one leader, as keys with the same tag share a partition. */
-    private static String key(Way way) {
+    private static String key(Method way) {
         return "%7Bcount%7D-" + way;
     }
 
     private static void awaitMore(CountingLoad load, int than) {
         await(load.way() + " makes progress")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> load.applied() >= than + Objects.requireNonNull(BEFORE.get(load.way())));
     }
 
@@ -70,8 +70,9 @@ class CountersIT {
 
     private static int count(ClusterUnderTest cluster, String key) {
         try {
-            return Integer.parseInt(cluster.ask("w1", "GET", key, Map.of("Accept", "application/octet-stream"), "")
-                    .body());
+            return Integer.parseInt(
+                    cluster.sendKeyRequest("w1", "GET", key, Map.of("Accept", "application/octet-stream"), "")
+                            .body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,7 +19,7 @@ final class CountingLoad {
     private static final int CLIENTS = 64;
 
     /** The increment method. */
-    enum Way {
+    enum Method {
         /** {@code POST ?add=1}. */
         ADD,
         /** {@code POST ?add=1} with an idempotency key, retried until the outcome is known. */
@@ -34,7 +34,7 @@ final class CountingLoad {
         }
     }
 
-    private enum Fate {
+    private enum Outcome {
         APPLIED,
         CONDITION_FAILED,
         NOT_APPLIED,
@@ -43,27 +43,27 @@ final class CountingLoad {
 
     private final ClusterUnderTest cluster;
     private final List<String> workers;
-    private final Way way;
+    private final Method way;
     private final String key;
-    private final BooleanSupplier patience;
+    private final BooleanSupplier hasTimeLeft;
     private final AtomicInteger applied = new AtomicInteger();
     private final AtomicInteger unknown = new AtomicInteger();
     private final List<Thread> clients = new ArrayList<>();
     private volatile boolean ended;
 
-    /** @param patience whether there is time left to determine the outcome of an increment */
-    CountingLoad(ClusterUnderTest cluster, Way way, String key, BooleanSupplier patience) {
+    /** @param hasTimeLeft whether there is time left to determine the outcome of an increment */
+    CountingLoad(ClusterUnderTest cluster, Method way, String key, BooleanSupplier hasTimeLeft) {
         this.cluster = cluster;
         this.workers = cluster.workers();
         this.way = way;
         this.key = key;
-        this.patience = patience;
+        this.hasTimeLeft = hasTimeLeft;
     }
 
     void start() {
         for (int i = 0; i < CLIENTS; i++) {
             clients.add(Thread.ofVirtual().start(() -> {
-                while (!ended && patience.getAsBoolean()) {
+                while (!ended && hasTimeLeft.getAsBoolean()) {
                     switch (addOne()) {
                         case APPLIED -> applied.incrementAndGet();
                         case UNKNOWN -> unknown.incrementAndGet();
@@ -82,7 +82,7 @@ final class CountingLoad {
         }
     }
 
-    Way way() {
+    Method way() {
         return way;
     }
 
@@ -98,17 +98,18 @@ final class CountingLoad {
         return workers.get(ThreadLocalRandom.current().nextInt(workers.size()));
     }
 
-    private Fate addOne() {
+    private Outcome addOne() {
         Map<String, String> headers = new LinkedHashMap<>();
         if (way.isRepeatable()) {
             headers.put("Idempotency-Key", UUID.randomUUID().toString());
         }
-        if (way == Way.ADD || way == Way.ADD_ONCE) {
+        if (way == Method.ADD || way == Method.ADD_ONCE) {
             return write("POST", key + "?add=1", headers, "");
         }
-        Optional<HttpResponse<String>> read = answer(() -> cluster.ask(anyWorker(), "GET", key, Map.of(), ""));
+        Optional<HttpResponse<String>> read =
+                response(() -> cluster.sendKeyRequest(anyWorker(), "GET", key, Map.of(), ""));
         if (read.isEmpty() || (read.get().statusCode() != 200 && read.get().statusCode() != 404)) {
-            return Fate.NOT_APPLIED;
+            return Outcome.NOT_APPLIED;
         }
         boolean there = read.get().statusCode() == 200;
         headers.put(
@@ -120,21 +121,21 @@ final class CountingLoad {
     }
 
     /** After an unknown outcome, "not applied" refers only to the retry. */
-    private Fate write(String method, String target, Map<String, String> headers, String body) {
-        Fate fate = fate(method, target, headers, body);
-        boolean open = fate == Fate.UNKNOWN;
-        while (way.isRepeatable() && open && patience.getAsBoolean()) {
-            fate = fate(method, target, headers, body);
-            open = fate == Fate.UNKNOWN || fate == Fate.NOT_APPLIED;
+    private Outcome write(String method, String target, Map<String, String> headers, String body) {
+        Outcome outcome = outcome(method, target, headers, body);
+        boolean open = outcome == Outcome.UNKNOWN;
+        while (way.isRepeatable() && open && hasTimeLeft.getAsBoolean()) {
+            outcome = outcome(method, target, headers, body);
+            open = outcome == Outcome.UNKNOWN || outcome == Outcome.NOT_APPLIED;
         }
-        return open ? Fate.UNKNOWN : fate;
+        return open ? Outcome.UNKNOWN : outcome;
     }
 
-    private interface Asking {
+    private interface HttpCall {
         HttpResponse<String> ask() throws IOException;
     }
 
-    private static Optional<HttpResponse<String>> answer(Asking asking) {
+    private static Optional<HttpResponse<String>> response(HttpCall asking) {
         try {
             return Optional.of(asking.ask());
         } catch (IOException unanswered) {
@@ -142,21 +143,21 @@ final class CountingLoad {
         }
     }
 
-    private Fate fate(String method, String target, Map<String, String> headers, String body) {
+    private Outcome outcome(String method, String target, Map<String, String> headers, String body) {
         try {
-            HttpResponse<String> answer = cluster.ask(anyWorker(), method, target, headers, body);
-            if (answer.statusCode() / 100 == 2) {
-                return Fate.APPLIED;
+            HttpResponse<String> response = cluster.sendKeyRequest(anyWorker(), method, target, headers, body);
+            if (response.statusCode() / 100 == 2) {
+                return Outcome.APPLIED;
             }
-            if (answer.statusCode() == 412) {
-                return Fate.CONDITION_FAILED;
+            if (response.statusCode() == 412) {
+                return Outcome.CONDITION_FAILED;
             }
-            boolean surelyNot = answer.body().contains("\"outcome\":\"not_applied\"");
-            return surelyNot ? Fate.NOT_APPLIED : Fate.UNKNOWN;
+            boolean surelyNot = response.body().contains("\"outcome\":\"not_applied\"");
+            return surelyNot ? Outcome.NOT_APPLIED : Outcome.UNKNOWN;
         } catch (ConnectException neverSent) {
-            return Fate.NOT_APPLIED;
+            return Outcome.NOT_APPLIED;
         } catch (IOException unanswered) {
-            return Fate.UNKNOWN;
+            return Outcome.UNKNOWN;
         }
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.contract.Exchanged;
+import io.quorate.acceptance.contract.RecordedExchange;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,23 +36,23 @@ final class KeyStatuses {
         forThePage();
     }
 
-    private Exchanged json(String method, String target, String body, String... headers) {
+    private RecordedExchange json(String method, String target, String body, String... headers) {
         return client.sendJson("w1", method, target, body, headers);
     }
 
-    private Exchanged ask(String method, String target, String... headers) {
+    private RecordedExchange ask(String method, String target, String... headers) {
         return client.send("w2", method, target, headers);
     }
 
-    private static void is(Exchanged exchanged, int status) {
+    private static void is(RecordedExchange exchanged, int status) {
         assertThat(exchanged.status()).as("%s", exchanged).isEqualTo(status);
     }
 
     private void writtenAndRead() {
         is(json("PUT", "/kv/a", "{\"value\":\"one\"}"), 201);
-        Exchanged replaced = json("PUT", "/kv/a", "{\"value\":\"two\"}");
+        RecordedExchange replaced = json("PUT", "/kv/a", "{\"value\":\"two\"}");
         is(replaced, 200);
-        Exchanged hit = ask("GET", "/kv/a");
+        RecordedExchange hit = ask("GET", "/kv/a");
         is(hit, 200);
         assertThat(hit.text()).contains("\"value\":\"two\"");
         is(ask("HEAD", "/kv/a"), 200);
@@ -71,7 +71,7 @@ final class KeyStatuses {
 
     /** Write acknowledgement counts, read consistency levels, and {@code explain}. */
     private void trusted() {
-        Exchanged written = json("PUT", "/kv/w?w=all&explain=true", "{\"value\":1}");
+        RecordedExchange written = json("PUT", "/kv/w?w=all&explain=true", "{\"value\":1}");
         is(written, 201);
         assertThat(written.text()).contains("\"acks\":3", "\"explanation\":{", "\"committedWithoutItMicros\":");
         is(json("PUT", "/kv/w?w=2", "{\"value\":2}"), 200);
@@ -89,10 +89,10 @@ final class KeyStatuses {
         }
         is(ask("GET", "/kv/w?maxStaleness=1s"), 400);
         is(ask("GET", "/kv/w?minRevision=9999-1"), 400);
-        Exchanged read = ask("GET", "/kv/w?explain=true");
+        RecordedExchange read = ask("GET", "/kv/w?explain=true");
         is(read, 200);
         assertThat(read.text()).contains("\"value\":\"2\"", "\"servedBy\":");
-        Exchanged deleted = ask("DELETE", "/kv/w?explain=true&w=3");
+        RecordedExchange deleted = ask("DELETE", "/kv/w?explain=true&w=3");
         is(deleted, 200);
         assertThat(deleted.text()).contains("\"acks\":3", "\"explanation\":{");
         is(ask("GET", "/kv/w?explain=true"), 404);
@@ -137,7 +137,7 @@ final class KeyStatuses {
     }
 
     private void numbered() {
-        Exchanged opened = ask("POST", "/sessions?key=numbered");
+        RecordedExchange opened = ask("POST", "/sessions?key=numbered");
         is(opened, 201);
         String session = opened.text().replaceAll(".*\"session\":\"([^\"]*)\".*", "$1");
         is(ask("POST", "/kv/numbered?add=1", "Quorate-Session", session + "; sequence=1; lowest=1"), 201);
@@ -146,7 +146,8 @@ final class KeyStatuses {
                         .text())
                 .contains("\"value\":\"2\"");
         is(ask("DELETE", "/kv/numbered", "Quorate-Session", session + "; sequence=2; lowest=2"), 422);
-        Exchanged forgotten = ask("POST", "/kv/numbered?add=1", "Quorate-Session", session + "; sequence=1; lowest=1");
+        RecordedExchange forgotten =
+                ask("POST", "/kv/numbered?add=1", "Quorate-Session", session + "; sequence=1; lowest=1");
         is(forgotten, 410);
         assertThat(forgotten.header("Quorate-Outcome")).isEqualTo("unknown");
         String ended = session.replaceAll("\\d+$", "999999") + "; sequence=1; lowest=1";
@@ -166,11 +167,11 @@ final class KeyStatuses {
         for (int i = 0; i < 30; i++) {
             is(json("PUT", "/kv/list/" + i, "{\"value\":" + i + "}"), 201);
         }
-        Exchanged first = ask("GET", "/kv?prefix=list/&limit=20&values=true");
+        RecordedExchange first = ask("GET", "/kv?prefix=list/&limit=20&values=true");
         is(first, 200);
         assertThat(first.text()).contains("\"count\":20", "\"cursor\"");
         String cursor = first.text().replaceAll(".*\"cursor\":\"([^\"]*)\".*", "$1");
-        Exchanged second = ask("GET", "/kv?prefix=list/&cursor=" + cursor);
+        RecordedExchange second = ask("GET", "/kv?prefix=list/&cursor=" + cursor);
         assertThat(second.text()).contains("\"count\":10").doesNotContain("cursor", "\"value\"");
         assertThat(ask("GET", "/kv?prefix=list/&count=true").text()).isEqualTo("{\"count\":30}");
         is(ask("HEAD", "/kv"), 200);
@@ -184,7 +185,7 @@ final class KeyStatuses {
         String each = "{\"items\":[{\"op\":\"put\",\"key\":\"b1\",\"value\":1},{\"op\":\"get\",\"key\":\"b2\"},"
                 + "{\"op\":\"add\",\"key\":\"b3\",\"add\":2},{\"op\":\"expire\",\"key\":\"b4\",\"ttl\":\"1s\"},"
                 + "{\"op\":\"put\",\"key\":\"b5\",\"value\":1,\"ifMatch\":\"*\"}]}";
-        Exchanged apart = json("POST", "/batch", each);
+        RecordedExchange apart = json("POST", "/batch", each);
         is(apart, 200);
         assertThat(apart.text()).contains("\"status\":201", "\"status\":404", "\"status\":412");
         String together = "{\"atomic\":true,\"items\":[{\"op\":\"put\",\"key\":\"{b}1\",\"value\":1},"
@@ -196,10 +197,11 @@ final class KeyStatuses {
         is(json("POST", "/batch", together.formatted("add", "\"add\":6"), "Idempotency-Key", "batch"), 422);
         String reads =
                 "{\"atomic\":true,\"items\":[{\"op\":\"get\",\"key\":\"{b}2\"},{\"op\":\"get\",\"key\":\"{b}none\"}]}";
-        Exchanged told = json("POST", "/batch", reads);
-        is(told, 200);
-        assertThat(told.text()).contains("\"value\":\"5\"", "\"existed\":false");
-        Exchanged refused = json("POST", "/batch", together.formatted("put", "\"value\":1,\"ifNoneMatch\":\"*\""));
+        RecordedExchange reported = json("POST", "/batch", reads);
+        is(reported, 200);
+        assertThat(reported.text()).contains("\"value\":\"5\"", "\"existed\":false");
+        RecordedExchange refused =
+                json("POST", "/batch", together.formatted("put", "\"value\":1,\"ifNoneMatch\":\"*\""));
         is(refused, 412);
         assertThat(refused.text()).contains("\"item\":1");
         is(json("PUT", "/kv/%7Bb%7D2", "{\"value\":\"text\"}"), 200);
@@ -211,7 +213,7 @@ final class KeyStatuses {
 
     /** Writes more than the 1 MiB of entries that a partition retains, so that a watch falls behind. */
     private void watched() {
-        Exchanged now = ask("GET", "/watch?prefix=w&duration=1ms", "Accept", "application/x-ndjson");
+        RecordedExchange now = ask("GET", "/watch?prefix=w&duration=1ms", "Accept", "application/x-ndjson");
         is(now, 200);
         String position = now.text().replaceAll("(?s).*\"position\":\"([^\"]*)\".*", "$1");
         is(json("PUT", "/kv/w", "{\"value\":\"seen\"}"), 201);
@@ -296,7 +298,7 @@ final class KeyStatuses {
     private void forThePage() {
         is(json("PUT", "/kv/page/1", "{\"value\":1}"), 201);
         is(json("PUT", "/kv/page/2?ttl=1h", "{\"value\":2}"), 201);
-        Exchanged page = client.send("c1", "GET", "/ui/api/kv?prefix=page/&limit=1&values=true");
+        RecordedExchange page = client.send("c1", "GET", "/ui/api/kv?prefix=page/&limit=1&values=true");
         is(page, 200);
         assertThat(page.text()).contains("\"page/1\"", "\"cursor\"");
         assertThat(client.send("c1", "GET", "/ui/api/kv?prefix=page/&count=true")
@@ -304,7 +306,7 @@ final class KeyStatuses {
                 .isEqualTo("{\"count\":2}");
         is(client.send("c1", "GET", "/ui/api/kv?cursor=elsewhere"), 400);
         is(client.send("c1", "GET", "/ui/api/kv/a?consistency=none"), 400);
-        Exchanged watched =
+        RecordedExchange watched =
                 client.send("c1", "GET", "/ui/api/watch?prefix=page/&duration=1ms", "Accept", "application/x-ndjson");
         is(watched, 200);
         assertThat(watched.text()).contains("\"event\":\"heartbeat\"");

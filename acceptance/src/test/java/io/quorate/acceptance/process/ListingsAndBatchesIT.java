@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /** Listings and batches of the Java client against a cluster of processes, of which some are killed. */
 class ListingsAndBatchesIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Bytes PREFIX = Bytes.utf8("listed/");
     private static final Bytes COUNTER = Bytes.utf8("batched");
     private static final Bytes GIVES = Bytes.utf8("{pair}/gives");
@@ -58,7 +58,7 @@ class ListingsAndBatchesIT {
             anAtomicBatchIsDoneAltogetherOrNotAtAll(client);
             Load load = new Load(client);
             load.begin();
-            await("a third of the batches").atMost(PATIENCE).until(() -> load.done.get() > CLIENTS * EACH / 3);
+            await("a third of the batches").atMost(TIMEOUT).until(() -> load.done.get() > CLIENTS * EACH / 3);
             String leader = cluster.get("c1", "/map?key=" + COUNTER).text("primaryId");
             cluster.kill(leader);
             int before = load.done.get();
@@ -71,7 +71,7 @@ class ListingsAndBatchesIT {
             assertThat(number(client, GIVES)).isEqualTo(-CLIENTS * EACH);
 
             cluster.start(leader);
-            cluster.awaitWhole(PATIENCE);
+            cluster.awaitHealthy(TIMEOUT);
             String another = cluster.get("c1", "/map?key=" + COUNTER).text("primaryId");
             assertThat(listedWhile(client, () -> cluster.kill(another)))
                     .containsExactlyElementsOf(load.written.keySet());
@@ -187,8 +187,9 @@ class ListingsAndBatchesIT {
                         List.of(new Command.Get(first), new Command.Add(first, 1), new Command.Get(first))))
                 .isInstanceOfSatisfying(
                         AtomicResult.Applied.class,
-                        told -> assertThat(List.of(
-                                        told.items().getFirst(), told.items().getLast()))
+                        reported -> assertThat(List.of(
+                                        reported.items().getFirst(),
+                                        reported.items().getLast()))
                                 .extracting(item -> item.found()
                                         .orElseThrow()
                                         .value()

@@ -3,7 +3,7 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.acceptance.cluster.Parts;
+import io.quorate.acceptance.cluster.MixedReleaseCluster;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * which release 0.1.0 ignores.
  */
 class MixedReleasesIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int COUNTERS = 2;
 
     /** The pause between a client's requests, which leaves CPU for the starting processes. */
@@ -44,14 +44,14 @@ class MixedReleasesIT {
     private static final String CURL =
             "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-all-errors -X POST";
 
-    private final AtomicBoolean goesOn = new AtomicBoolean(true);
+    private final AtomicBoolean continues = new AtomicBoolean(true);
     private final AtomicInteger byClient = new AtomicInteger();
     private final AtomicInteger byCurl = new AtomicInteger();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
     @AfterEach
     void endLoad() {
-        goesOn.set(false);
+        continues.set(false);
     }
 
     @ParameterizedTest
@@ -60,20 +60,20 @@ class MixedReleasesIT {
             String version, String commit, int level, TestReporter reporter) throws Exception {
         Path earlier = released(commit);
         Path present = Path.of(System.getProperty("quorate.dist"));
-        Path certificates = Quorate.freshFolder("mixed-tls");
+        Path certificates = Quorate.freshDirectory("mixed-tls");
         CertificateAuthority authority = CertificateAuthority.create("Test", Duration.ofDays(60));
-        for (String id : Parts.ALL) {
-            Parts.certify(certificates, id, authority, authority);
+        for (String id : MixedReleaseCluster.ALL) {
+            MixedReleaseCluster.certify(certificates, id, authority, authority);
         }
-        Parts.certify(certificates, Parts.JOINER, authority, authority);
-        try (Parts parts = new Parts(earlier, certificates);
+        MixedReleaseCluster.certify(certificates, MixedReleaseCluster.JOINER, authority, authority);
+        try (MixedReleaseCluster parts = new MixedReleaseCluster(earlier, certificates);
                 QuorateClient client = QuorateClient.builder()
                         .address(parts.address("c1"))
                         .address(parts.address("c2"))
                         .deadline(Duration.ofSeconds(30))
                         .build()) {
-            parts.awaitWhole();
-            await("the level of the earlier release").atMost(PATIENCE).until(() -> parts.level() == level);
+            parts.awaitHealthy();
+            await("the level of the earlier release").atMost(TIMEOUT).until(() -> parts.level() == level);
 
             List<Thread> load = new ArrayList<>();
             for (int i = 0; i < COUNTERS; i++) {
@@ -96,7 +96,7 @@ class MixedReleasesIT {
                 replaceTheLastDuringABackup(parts, present);
             }
 
-            goesOn.set(false);
+            continues.set(false);
             for (Thread each : load) {
                 each.join();
             }
@@ -109,8 +109,9 @@ class MixedReleasesIT {
     }
 
     /** New features are rejected while any node runs the old release, and work afterwards. */
-    private static void replaceTheLast(Parts parts, Path present) throws IOException {
-        List<String> features = newFeatures(parts.startJoiner(present), relative(Quorate.freshFolder("mixed-backup")));
+    private static void replaceTheLast(MixedReleaseCluster parts, Path present) throws IOException {
+        List<String> features =
+                newFeatures(parts.startJoiner(present), relative(Quorate.freshDirectory("mixed-backup")));
         for (String feature : features) {
             Quorate.Ended refused = run(parts, feature);
             assertThat(refused.exitCode()).as(feature).isNotZero();
@@ -119,12 +120,12 @@ class MixedReleasesIT {
         finishUpgrade(parts, present);
         features.forEach(feature -> succeed(parts, feature));
         assertThat(run(parts, "user list").output()).contains("ann");
-        assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);
+        assertThat(run(parts, "controller list").output()).contains(MixedReleaseCluster.JOINER);
     }
 
     /** Both releases write to one backup, which continues in the formats of the new feature level. */
-    private static void replaceTheLastDuringABackup(Parts parts, Path present) {
-        Path backup = relative(Quorate.freshFolder("mixed-backup"));
+    private static void replaceTheLastDuringABackup(MixedReleaseCluster parts, Path present) {
+        Path backup = relative(Quorate.freshDirectory("mixed-backup"));
         succeed(parts, "backup start " + backup);
         finishUpgrade(parts, present);
         succeed(parts, "backup stop");
@@ -133,24 +134,24 @@ class MixedReleasesIT {
                         assertThat(verified.exitCode()).as(verified.output()).isZero());
     }
 
-    private static void finishUpgrade(Parts parts, Path present) {
+    private static void finishUpgrade(MixedReleaseCluster parts, Path present) {
         parts.replace("w4", present);
         await("the level of the present release")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(parts.level()).isEqualTo(FeatureLevel.CURRENT));
     }
 
     /** Waits out an election of the controllers, which a busy machine can cause at any time. */
-    private static void succeed(Parts parts, String command) {
+    private static void succeed(MixedReleaseCluster parts, String command) {
         Quorate.Ended done = await("an active controller")
-                .atMost(PATIENCE.multipliedBy(2))
+                .atMost(TIMEOUT.multipliedBy(2))
                 .until(() -> run(parts, command), ended -> !ended.output().contains("No controller is active"));
         assertThat(done.exitCode()).as("%s: %s", command, done.output()).isZero();
     }
 
     /** Returns commands that need a higher feature level than the first release has. */
     private static List<String> newFeatures(String joiner, Path backup) throws IOException {
-        Path password = Files.writeString(Quorate.freshFolder("password").resolve("ann"), "a long password of ann");
+        Path password = Files.writeString(Quorate.freshDirectory("password").resolve("ann"), "a long password of ann");
         return List.of(
                 "user set ann --role admin --password-file " + relative(password),
                 "backup start " + backup,
@@ -163,7 +164,7 @@ class MixedReleasesIT {
         return Path.of("").toAbsolutePath().relativize(path);
     }
 
-    private static Quorate.Ended run(Parts parts, String command) {
+    private static Quorate.Ended run(MixedReleaseCluster parts, String command) {
         return Quorate.run(Map.of(), List.of((command + " --controller " + parts.address("c1")).split(" ")));
     }
 
@@ -171,9 +172,9 @@ class MixedReleasesIT {
         Process build = new ProcessBuilder("../quorate", "--released", commit)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        String folder = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String directory = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(build.waitFor()).isZero();
-        return Path.of(folder);
+        return Path.of(directory);
     }
 
     private static Bytes counter(int number) {
@@ -181,7 +182,7 @@ class MixedReleasesIT {
     }
 
     private void count(QuorateClient client, Bytes counter) {
-        while (goesOn.get() && failures.isEmpty()) {
+        while (continues.get() && failures.isEmpty()) {
             LockSupport.parkNanos(PACE.toNanos());
             var outcome = client.add(counter, 1);
             if (outcome instanceof Applied) {
@@ -194,7 +195,7 @@ class MixedReleasesIT {
 
     /** Increments counters through one worker, even while it is being upgraded. */
     private void curl(String worker) {
-        while (goesOn.get() && failures.isEmpty()) {
+        while (continues.get() && failures.isEmpty()) {
             LockSupport.parkNanos(2 * PACE.toNanos());
             List<String> command = new ArrayList<>(List.of(CURL.split(" ")));
             command.addAll(List.of(

@@ -2,9 +2,9 @@ package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.cluster.Answer;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.InParallel;
+import io.quorate.acceptance.cluster.NodeResponse;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class PowerLossIT {
             cluster.startAgain();
 
             InParallel.map(keys, key -> {
-                Answer read = cluster.read("w1", key);
+                NodeResponse read = cluster.read("w1", key);
                 assertThat(read.status()).as("%s: %s", key, read.body()).isIn(200, 404);
                 load.assertAllowed(key, read.text("value"));
                 return key;

@@ -3,8 +3,8 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.acceptance.cluster.Answer;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.NodeResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +28,12 @@ class PullRepairsIT {
             awaitLocal(cluster, follower, "right");
 
             cluster.stop(follower);
-            change(cluster.folder().resolve(follower), "{\"value\": \"wrong\"}");
+            change(cluster.directory().resolve(follower), "{\"value\": \"wrong\"}");
             cluster.start(follower);
-            cluster.awaitWhole(LIMIT);
+            cluster.awaitHealthy(LIMIT);
             awaitLocal(cluster, follower, "wrong");
 
-            Answer pull = cluster.post(follower, "/pull", "");
+            NodeResponse pull = cluster.post(follower, "/pull", "");
 
             assertThat(pull.status()).as(pull.body()).isEqualTo(200);
             assertThat(pull.json().path("repaired").asInt(0)).as(pull.body()).isPositive();
@@ -41,7 +41,7 @@ class PullRepairsIT {
             assertThat(cluster.read(follower, "damaged").text("value")).isEqualTo("right");
 
             cluster.stop(follower);
-            change(cluster.folder().resolve(follower), "{\"value\": \"ri");
+            change(cluster.directory().resolve(follower), "{\"value\": \"ri");
             cluster.start(follower);
             awaitLocal(cluster, follower, "right");
         }
@@ -49,7 +49,7 @@ class PullRepairsIT {
 
     private static void awaitLocal(ClusterUnderTest cluster, String worker, String value) {
         await(worker + " has " + value).atMost(LIMIT).untilAsserted(() -> {
-            Answer local = cluster.readLocal(worker, "damaged");
+            NodeResponse local = cluster.readLocal(worker, "damaged");
             assertThat(local.text("value")).as(local.body()).isEqualTo(value);
         });
     }

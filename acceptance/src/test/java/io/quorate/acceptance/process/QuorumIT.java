@@ -74,7 +74,7 @@ class QuorumIT {
             cluster.kill("w3");
 
             keyOfEach(16).forEach(key -> awaitWritable(cluster, key));
-            cluster.awaitWhole(RETURN_LIMIT);
+            cluster.awaitHealthy(RETURN_LIMIT);
             assertThat(ClusterUnderTest.stream(cluster.partitions().path("partitions")))
                     .allSatisfy(partition ->
                             assertThat(replicas(partition)).hasSize(3).doesNotContain("w3"));
@@ -100,7 +100,7 @@ class QuorumIT {
                         .hasSize(3)
                         .doesNotContain(follower);
             });
-            cluster.awaitWhole(RETURN_LIMIT);
+            cluster.awaitHealthy(RETURN_LIMIT);
             assertThat(cluster.put(leader, "any", "value").isSuccess()).isTrue();
         }
     }

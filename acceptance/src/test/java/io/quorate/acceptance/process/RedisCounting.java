@@ -44,10 +44,10 @@ final class RedisCounting {
             jedis.incr(key);
             acknowledged.incrementAndGet();
         } catch (JedisDataException refused) {
-            String told = String.valueOf(refused.getMessage());
-            if (told.startsWith("UNKNOWN ")) {
+            String reported = String.valueOf(refused.getMessage());
+            if (reported.startsWith("UNKNOWN ")) {
                 undecided.incrementAndGet();
-            } else if (!told.startsWith("NOREPLICAS ") && !told.startsWith("TRYAGAIN ")) {
+            } else if (!reported.startsWith("NOREPLICAS ") && !reported.startsWith("TRYAGAIN ")) {
                 throw refused;
             }
         }

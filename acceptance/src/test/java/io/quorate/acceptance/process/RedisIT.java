@@ -42,7 +42,7 @@ import redis.clients.jedis.resps.ScanResult;
 /** Tests Jedis and Lettuce against any worker of a cluster, and across a failover. */
 @SuppressWarnings("deprecation")
 class RedisIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int CLIENTS = 8;
     private static final ClusterUnderTest CLUSTER = ClusterUnderTest.inOneProcess("redis", "--allow-flush", "yes");
 
@@ -271,10 +271,10 @@ class RedisIT {
                 .mapToObj(client -> Thread.ofVirtual().start(() -> counting.run(client)))
                 .toList();
         try {
-            await("increments").atMost(PATIENCE).until(() -> counting.acknowledged() > 200);
+            await("increments").atMost(TIMEOUT).until(() -> counting.acknowledged() > 200);
             cluster.kill(leader);
             long before = counting.acknowledged();
-            await("further increments").atMost(PATIENCE).until(() -> counting.acknowledged() > before + 200);
+            await("further increments").atMost(TIMEOUT).until(() -> counting.acknowledged() > before + 200);
         } finally {
             counting.stop();
             for (Thread each : threads) {

@@ -2,7 +2,7 @@ package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.cluster.Machines;
+import io.quorate.acceptance.cluster.DynamicCluster;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class ReplacementIT {
     @Test
     void no_write_fails_or_is_lost_while_every_process_is_replaced() throws IOException {
-        try (Machines machines = new Machines()) {
-            machines.awaitWhole("c1");
+        try (DynamicCluster machines = new DynamicCluster()) {
+            machines.awaitHealthy("c1");
             try (NewKeys load = new NewKeys(machines.address("c1"))) {
                 load.awaitMore(50);
                 replaceControllers(machines);
@@ -28,7 +28,7 @@ class ReplacementIT {
                 assertThat(load.missing()).isEmpty();
             }
             machines.awaitAnswer("c4", "/health", "\"workers_registered\":4");
-            machines.awaitWhole("c4");
+            machines.awaitHealthy("c4");
             assertThat(machines.run(0, "status"))
                     .contains("4 of 4 workers up", "backup: none")
                     .doesNotContainPattern("\\b(c[1-3]|w[1-4])\\b");
@@ -37,7 +37,7 @@ class ReplacementIT {
 
     @Test
     void an_initial_controller_that_never_started_is_reported_and_replaced_before_any_worker_joins() {
-        try (Machines machines = new Machines(List.of("c1", "c2", "c4"))) {
+        try (DynamicCluster machines = new DynamicCluster(List.of("c1", "c2", "c4"))) {
             machines.awaitAnswer("c1", "/health", "\"id\":\"c3\"");
             machines.awaitAnswer("c4", "/health", "\"id\":\"c4\"");
 
@@ -49,11 +49,11 @@ class ReplacementIT {
     }
 
     /** The workers are not reconfigured: they must discover the new controllers in order to be drained. */
-    private static void replaceControllers(Machines machines) throws IOException {
+    private static void replaceControllers(DynamicCluster machines) throws IOException {
         machines.start("c4", "c5", "c6");
         machines.kill("c1");
         List.of("c4", "c5", "c6").forEach(id -> machines.awaitAnswer(id, "/health", "\"member\":false"));
-        machines.awaitWhole("c2");
+        machines.awaitHealthy("c2");
         assertThat(machines.run(2, "controller", "remove", "c2")).contains("no majority");
         for (int old = 1; old <= 3; old++) {
             machines.run(0, "controller", "replace", "c" + old, machines.address("c" + (old + 3)));

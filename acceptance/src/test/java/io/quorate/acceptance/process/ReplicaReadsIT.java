@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The guarantees of bounded-staleness and local reads through the Java client. */
 class ReplicaReadsIT {
     private static final Bytes KEY = Bytes.utf8("read");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BOUND = Duration.ofSeconds(2);
     private static final int ROUNDS = 100;
 
@@ -35,7 +35,7 @@ class ReplicaReadsIT {
             Revision written = put(client, "first");
             everyReplicaAnswers(client, ReadOptions.local());
             everyReplicaAnswers(client, ReadOptions.bounded(BOUND));
-            whatWasWrittenIsSeenByWhomeverItIsReadFrom(client);
+            everyReplicaHonorsMinRevision(client);
             assertThat(served(client, ReadOptions.linearizable().atLeast(written)))
                     .satisfies(by -> assertThat(by.role()).isEqualTo("leader"))
                     .satisfies(by -> assertThat(by.stalenessMillis()).hasValue(0));
@@ -49,7 +49,7 @@ class ReplicaReadsIT {
 
     private static void everyReplicaAnswers(QuorateClient client, ReadOptions options) {
         Set<String> workers = new HashSet<>();
-        await("all replicas with " + options.consistency()).atMost(PATIENCE).until(() -> {
+        await("all replicas with " + options.consistency()).atMost(TIMEOUT).until(() -> {
             Served by = served(client, options);
             if (by.consistency() == Consistency.BOUNDED) {
                 assertThat(by.stalenessMillis().orElseThrow()).isLessThanOrEqualTo(BOUND.toMillis());
@@ -60,7 +60,7 @@ class ReplicaReadsIT {
     }
 
     /** A replica that has not applied the revision yet defers to the leader. */
-    private static void whatWasWrittenIsSeenByWhomeverItIsReadFrom(QuorateClient client) {
+    private static void everyReplicaHonorsMinRevision(QuorateClient client) {
         for (int i = 0; i < ROUNDS; i++) {
             String value = "value " + i;
             Revision written = put(client, value);

@@ -35,7 +35,7 @@ class RereplicationIT {
             loss.assertNothingStale(victim, "after");
             await("rejoined").atMost(LIMIT).until(() -> cluster.status(victim).equals("up"));
             loss.assertNothingStale(victim, "after");
-            cluster.awaitWhole(Duration.ofSeconds(30));
+            cluster.awaitHealthy(Duration.ofSeconds(30));
         }
     }
 }

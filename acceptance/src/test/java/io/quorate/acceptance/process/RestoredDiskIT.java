@@ -3,10 +3,10 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.acceptance.cluster.Answer;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.NodeResponse;
 import io.quorate.acceptance.cluster.Quorate;
-import io.quorate.acceptance.torture.machine.Leftovers;
+import io.quorate.acceptance.torture.machine.RunCleanup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class RestoredDiskIT {
     }
 
     private void restoreOneFollower() throws IOException {
-        cluster.awaitWhole(LIMIT);
+        cluster.awaitHealthy(LIMIT);
         String leader = partition().path("leader").asString();
         List<String> followers =
                 cluster.workers().stream().filter(id -> !id.equals(leader)).toList();
@@ -88,9 +88,9 @@ class RestoredDiskIT {
 
     /** Writes the key, and waits until the heartbeats of these workers have reported the write. */
     private void write(String through, String value, List<String> reporters) throws IOException {
-        Answer answer = cluster.put(through, "key", value);
-        assertThat(answer.isSuccess()).as("%s", answer).isTrue();
-        String revision = answer.text("revision");
+        NodeResponse response = cluster.put(through, "key", value);
+        assertThat(response.isSuccess()).as("%s", response).isTrue();
+        String revision = response.text("revision");
         long index = Long.parseLong(revision.substring(revision.indexOf('-') + 1));
         await("the write is reported")
                 .atMost(LIMIT)
@@ -108,7 +108,7 @@ class RestoredDiskIT {
                     .until(() -> cluster.tryGet(id, "/kv/key").isSuccess());
             assertThat(cluster.read(id, "key").text("value")).isEqualTo(value);
         }
-        cluster.awaitWhole(LIMIT);
+        cluster.awaitHealthy(LIMIT);
     }
 
     private JsonNode partition() {
@@ -116,19 +116,19 @@ class RestoredDiskIT {
     }
 
     private Path data(String id) {
-        return cluster.folder().resolve(id).resolve("data");
+        return cluster.directory().resolve(id).resolve("data");
     }
 
     private void snapshot(String id) throws IOException {
         Path snapshot = Files.createDirectories(data(id).resolveSibling("snapshot"));
-        Leftovers.deleteAllIn(snapshot);
+        RunCleanup.deleteAllIn(snapshot);
         cluster.pause(id);
-        Leftovers.copyAllIn(data(id), snapshot);
+        RunCleanup.copyAllIn(data(id), snapshot);
         cluster.resume(id);
     }
 
     private void restore(String id) throws IOException {
-        Leftovers.deleteAllIn(data(id));
-        Leftovers.copyAllIn(data(id).resolveSibling("snapshot"), data(id));
+        RunCleanup.deleteAllIn(data(id));
+        RunCleanup.copyAllIn(data(id).resolveSibling("snapshot"), data(id));
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.cluster.Machines;
+import io.quorate.acceptance.cluster.DynamicCluster;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 class SalvageIT {
     @Test
     void a_cluster_recovers_from_losing_most_controllers_and_then_most_replicas() throws IOException {
-        try (Machines machines = new Machines();
+        try (DynamicCluster machines = new DynamicCluster();
                 TestCluster copy = TestCluster.launch(1)) {
-            machines.awaitWhole("c1");
+            machines.awaitHealthy("c1");
             try (NewKeys load = new NewKeys(machines.address("w1"))) {
                 load.awaitMore(50);
                 loseControllers(machines, load);
@@ -25,7 +25,7 @@ class SalvageIT {
                     "--to",
                     copy.address("c1"),
                     "--state",
-                    machines.folder("mirror").toString()
+                    machines.directory("mirror").toString()
                 };
                 machines.run(0, mirror);
                 loseReplicas(machines);
@@ -36,32 +36,32 @@ class SalvageIT {
                     .contains(
                             "after a loss of controllers: no write was lost",
                             "after a loss of replicas, without w3, w4");
-            assertThat(machines.folder("c1").resolve(".quorate/audit.log"))
+            assertThat(machines.directory("c1").resolve(".quorate/audit.log"))
                     .content()
                     .contains("recovered", "lost controllers", "lost replicas, gone [w3, w4]");
         }
     }
 
     /** The surviving controller has missed a drain, so its list of workers is stale. */
-    private static void loseControllers(Machines machines, NewKeys load) throws IOException {
-        String folder = machines.folder("c1").toString();
+    private static void loseControllers(DynamicCluster machines, NewKeys load) throws IOException {
+        String directory = machines.directory("c1").toString();
         machines.kill("c1");
-        assertThat(machines.run(1, "controller", "recover", folder, "--yes")).contains("is still running");
-        machines.awaitWhole("c2");
+        assertThat(machines.run(1, "controller", "recover", directory, "--yes")).contains("is still running");
+        machines.awaitHealthy("c2");
         machines.run(0, "drain", "w1");
         load.awaitMore(50);
         load.stop();
         machines.kill("c2", "c3");
 
-        assertThat(machines.run(0, "controller", "recover", folder)).contains("c2, c3", "Nothing was changed");
-        assertThat(machines.run(0, "controller", "recover", folder, "--yes")).contains("aside-metadata");
+        assertThat(machines.run(0, "controller", "recover", directory)).contains("c2, c3", "Nothing was changed");
+        assertThat(machines.run(0, "controller", "recover", directory, "--yes")).contains("aside-metadata");
         machines.start("c1");
         machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
         assertThat(machines.run(0, "salvage", "--yes")).contains("All workers are reachable");
-        machines.awaitWhole("c1");
+        machines.awaitHealthy("c1");
     }
 
-    private static void loseReplicas(Machines machines) throws IOException {
+    private static void loseReplicas(DynamicCluster machines) throws IOException {
         machines.kill("w3", "w4");
         machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
         assertThat(machines.run(0, "status")).contains("(stuck)", "an election needs", "'quorate salvage'");

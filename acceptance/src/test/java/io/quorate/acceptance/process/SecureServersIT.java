@@ -21,7 +21,7 @@ class SecureServersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Pattern BLOCK = Pattern.compile("(?s)```bash\n(.*?)```");
 
-    private final Path folder = Quorate.freshFolder("servers");
+    private final Path directory = Quorate.freshDirectory("servers");
     private final int port = PortBlock.free();
     private final List<Process> started = new ArrayList<>();
 
@@ -37,9 +37,9 @@ class SecureServersIT {
     void the_documented_steps_work_and_a_certificate_for_another_host_is_reported()
             throws IOException, InterruptedException {
         Files.writeString(
-                folder.resolve("quorate"),
+                directory.resolve("quorate"),
                 "#!/bin/sh\nexec '" + System.getProperty("quorate.dist") + "/bin/quorate' \"$@\"\n");
-        assertThat(folder.resolve("quorate").toFile().setExecutable(true)).isTrue();
+        assertThat(directory.resolve("quorate").toFile().setExecutable(true)).isTrue();
         List<String> steps = steps();
         assertThat(steps).hasSize(3);
 
@@ -56,7 +56,7 @@ class SecureServersIT {
         awaitOutput("w1", "Joined cluster");
 
         assertThat(run(steps.getLast())).contains("SECURITY=required", "written", "hello");
-        assertThat(folder.resolve("w1.txt")).content().doesNotContain("Clients will reject");
+        assertThat(directory.resolve("w1.txt")).content().doesNotContain("Clients will reject");
 
         run("./quorate cert worker w2 w2-tls --authority ca --name localhost");
         start(
@@ -78,9 +78,9 @@ class SecureServersIT {
 
     private Process start(String script, String name) throws IOException {
         ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(name + ".txt").toFile());
+                .redirectOutput(directory.resolve(name + ".txt").toFile());
         shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
         started.add(shell.start());
         return started.getLast();
@@ -89,14 +89,14 @@ class SecureServersIT {
     private String run(String script) throws IOException, InterruptedException {
         Process shell = start(script, "step");
         boolean succeeded = shell.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) && shell.exitValue() == 0;
-        String printed = Files.readString(folder.resolve("step.txt"));
+        String printed = Files.readString(directory.resolve("step.txt"));
         assertThat(succeeded).as("%s printed: %s", script, printed).isTrue();
         return printed;
     }
 
     private void awaitOutput(String id, String text) {
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> assertThat(folder.resolve(id + ".txt")).content().contains(text));
+                .untilAsserted(() ->
+                        assertThat(directory.resolve(id + ".txt")).content().contains(text));
     }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 /** Follows the instructions that {@code quorate up --secure} prints. */
 class SecureUpIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Path FOLDER = Quorate.freshFolder("secure");
-    private static final Path DATA = FOLDER.resolve("quorate-data");
+    private static final Path DIRECTORY = Quorate.freshDirectory("secure");
+    private static final Path DATA = DIRECTORY.resolve("quorate-data");
     private static final int PORT = PortBlock.free();
 
     private static Process up = start("first.txt", "--secure", "--workers=1", "--replicas=1", "--write-quorum=1");
@@ -29,7 +29,7 @@ class SecureUpIT {
     private static Process start(String output, String... flags) {
         List<String> arguments = new ArrayList<>(List.of("up", "--data", DATA.toString(), "--port", "" + PORT));
         arguments.addAll(List.of(flags));
-        return Quorate.start(FOLDER.resolve(output), Map.of(), arguments);
+        return Quorate.start(DIRECTORY.resolve(output), Map.of(), arguments);
     }
 
     @AfterAll
@@ -47,7 +47,7 @@ class SecureUpIT {
 
     private static List<String> lines(String output) {
         try {
-            return Files.readAllLines(FOLDER.resolve(output));
+            return Files.readAllLines(DIRECTORY.resolve(output));
         } catch (IOException e) {
             return List.of();
         }
@@ -60,7 +60,7 @@ class SecureUpIT {
 
     /** Runs the line in a shell in the cluster's directory and returns its output. */
     private static String pasted(String line) throws IOException, InterruptedException {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).directory(FOLDER.toFile());
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).directory(DIRECTORY.toFile());
         shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = shell.start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

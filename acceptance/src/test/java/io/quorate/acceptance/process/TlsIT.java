@@ -7,7 +7,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
-import io.quorate.acceptance.cluster.Parts;
+import io.quorate.acceptance.cluster.MixedReleaseCluster;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
@@ -34,13 +34,13 @@ import org.junit.jupiter.api.Test;
 /** Client TLS and mTLS between nodes, with certificates from {@code quorate cert}. */
 class TlsIT {
     private static final Duration LIFE = Duration.ofDays(60);
-    private static final Path FOLDER = Quorate.freshFolder("tls-files");
-    private static final Path AUTHORITY = FOLDER.resolve("tls").resolve("ca.crt");
+    private static final Path DIRECTORY = Quorate.freshDirectory("tls-files");
+    private static final Path AUTHORITY = DIRECTORY.resolve("tls").resolve("ca.crt");
     private static final ClusterUnderTest CLUSTER = start();
 
     private static ClusterUnderTest start() {
-        String authority = FOLDER.resolve("ca").toString();
-        String tls = FOLDER.resolve("tls").toString();
+        String authority = DIRECTORY.resolve("ca").toString();
+        String tls = DIRECTORY.resolve("tls").toString();
         quorate("cert", "authority", authority);
         quorate("cert", "worker", "w1", tls, "--authority", authority);
         return ClusterUnderTest.inOneProcess("tls", "--tls-dir", tls);
@@ -91,21 +91,22 @@ class TlsIT {
 
     @Test
     void a_node_without_a_valid_certificate_is_rejected() throws Exception {
-        Path folder = Quorate.freshFolder("tls-parts");
+        Path directory = Quorate.freshDirectory("tls-parts");
         CertificateAuthority authority = CertificateAuthority.create("Test", LIFE);
         for (String id : List.of("c1", "c2", "c3", "w1", "w2", "w4")) {
-            Parts.certify(folder, id, authority, authority);
+            MixedReleaseCluster.certify(directory, id, authority, authority);
         }
-        Parts.certify(folder, "w3", authority, CertificateAuthority.create("Test", LIFE));
-        SSLContext w1 = context(folder.resolve("w1"));
+        MixedReleaseCluster.certify(directory, "w3", authority, CertificateAuthority.create("Test", LIFE));
+        SSLContext w1 = context(directory.resolve("w1"));
 
-        try (Parts parts = new Parts(Path.of(System.getProperty("quorate.dist")), folder, true)) {
+        try (MixedReleaseCluster parts =
+                new MixedReleaseCluster(Path.of(System.getProperty("quorate.dist")), directory, true)) {
             parts.awaitPrinted("c1", "the peer's certificate is not signed by a CA in ca.crt");
             assertThat(heartbeatOfW2(parts.address("c1"), w1)).contains("Only worker w2 itself");
             assertThat(heartbeatOfW2(parts.address("c1").replace("https:", "http:"), w1))
                     .contains("https instead of http");
 
-            Parts.certify(folder, "w3", authority, authority);
+            MixedReleaseCluster.certify(directory, "w3", authority, authority);
             parts.awaitPrinted("w3", "w3 connected to w1");
             parts.awaitPrinted("w1", "w1 connected to w3");
         }
@@ -130,17 +131,17 @@ class TlsIT {
     }
 
     /** Creates a TLS context from the certificates in a directory. */
-    private static SSLContext context(Path folder) throws Exception {
+    private static SSLContext context(Path directory) throws Exception {
         char[] password = {};
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, password);
         store.setCertificateEntry(
-                "authority", PemFiles.certificates(folder.resolve("ca.crt")).getFirst());
+                "authority", PemFiles.certificates(directory.resolve("ca.crt")).getFirst());
         store.setKeyEntry(
                 "own",
-                PemFiles.privateKey(folder.resolve("tls.key")),
+                PemFiles.privateKey(directory.resolve("tls.key")),
                 password,
-                PemFiles.certificates(folder.resolve("tls.crt")).toArray(Certificate[]::new));
+                PemFiles.certificates(directory.resolve("tls.crt")).toArray(Certificate[]::new));
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, password);
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

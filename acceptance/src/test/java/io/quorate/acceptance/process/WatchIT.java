@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
-import io.quorate.acceptance.process.Watching.Shown;
+import io.quorate.acceptance.process.ResumingWatcher.Shown;
 import io.quorate.api.Revision;
 import io.quorate.client.QuorateClient;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /** Watches while clients write and leaders are killed: each change is delivered once, in order per key. */
 class WatchIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int FAIL_OVERS = 2;
     private static final int WRITES_BETWEEN = 600;
     private static final int LEAVES_AFTER = 40;
@@ -30,9 +30,9 @@ class WatchIT {
                         .address(cluster.address("c1"))
                         .deadline(Duration.ofSeconds(30))
                         .build();
-                Watching patient = new Watching(cluster, "watched/", _ -> false);
-                Watching restless = new Watching(cluster, "watched/", taken -> taken >= LEAVES_AFTER)) {
-            await("both watch").atMost(PATIENCE).until(() -> patient.hasBegun() && restless.hasBegun());
+                ResumingWatcher patient = new ResumingWatcher(cluster, "watched/", _ -> false);
+                ResumingWatcher restless = new ResumingWatcher(cluster, "watched/", taken -> taken >= LEAVES_AFTER)) {
+            await("both watch").atMost(TIMEOUT).until(() -> patient.hasBegun() && restless.hasBegun());
             WatchedLoad load = new WatchedLoad(client);
             load.start();
             for (int i = 0; i < FAIL_OVERS; i++) {
@@ -42,11 +42,11 @@ class WatchIT {
                 cluster.kill(leader);
                 awaitWrites(load);
                 cluster.start(leader);
-                cluster.awaitWhole(Duration.ofSeconds(60));
+                cluster.awaitHealthy(Duration.ofSeconds(60));
             }
             load.end();
-            for (Watching watching : List.of(patient, restless)) {
-                await("every change is delivered").atMost(PATIENCE).until(() -> missing(load, watching) == 0);
+            for (ResumingWatcher watching : List.of(patient, restless)) {
+                await("every change is delivered").atMost(TIMEOUT).until(() -> missing(load, watching) == 0);
                 eachOnceAndInOrder(load, watching);
             }
             reporter.publishEntry("%d writes applied; %d and %d changes delivered over %d and %d connections"
@@ -62,10 +62,10 @@ class WatchIT {
 
     private static void awaitWrites(WatchedLoad load) {
         int before = load.count();
-        await("the clients write").atMost(PATIENCE).until(() -> load.count() > before + WRITES_BETWEEN);
+        await("the clients write").atMost(TIMEOUT).until(() -> load.count() > before + WRITES_BETWEEN);
     }
 
-    private static long missing(WatchedLoad load, Watching watching) {
+    private static long missing(WatchedLoad load, ResumingWatcher watching) {
         Map<String, String> shown = watching.shown().stream()
                 .collect(Collectors.toMap(each -> each.key() + " " + each.revision(), Shown::made, (one, two) -> one));
         return load.applied().keySet().stream()
@@ -73,7 +73,7 @@ class WatchIT {
                 .count();
     }
 
-    private static void eachOnceAndInOrder(WatchedLoad load, Watching watching) {
+    private static void eachOnceAndInOrder(WatchedLoad load, ResumingWatcher watching) {
         assertThat(watching.complaints()).isEmpty();
         Map<String, String> applied = load.applied();
         Map<String, Revision> last = new HashMap<>();

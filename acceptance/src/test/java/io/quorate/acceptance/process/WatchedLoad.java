@@ -46,15 +46,15 @@ final class WatchedLoad {
         for (int i = 0; !ended; i++) {
             String key = key(random.nextInt(KEYS));
             if (random.nextInt(5) == 0) {
-                note(key, DELETED, client.delete(Bytes.utf8(key)));
+                record(key, DELETED, client.delete(Bytes.utf8(key)));
             } else {
                 String value = number + "-" + i;
-                note(key, value, client.put(Bytes.utf8(key), Value.json(value)));
+                record(key, value, client.put(Bytes.utf8(key), Value.json(value)));
             }
         }
     }
 
-    private void note(String key, String made, WriteResult result) {
+    private void record(String key, String made, WriteResult result) {
         switch (result) {
             case WriteResult.Applied done -> applied.put(key + " " + done.revision(), made);
             case WriteResult.Unknown _ -> unknown.add(key + " " + made);

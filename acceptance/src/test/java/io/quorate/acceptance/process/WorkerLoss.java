@@ -3,9 +3,9 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.acceptance.cluster.Answer;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.InParallel;
+import io.quorate.acceptance.cluster.NodeResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ final class WorkerLoss {
     private static final int KEYS = 4_000;
     private static final int WRITES_UNDER_WAY = 300;
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration WHOLE_LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration HEALTHY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FOLLOW_LIMIT = Duration.ofSeconds(10);
 
     private final ClusterUnderTest cluster;
@@ -51,12 +51,12 @@ final class WorkerLoss {
             load.awaitAcknowledged(WRITES_UNDER_WAY);
             long killedNanos = System.nanoTime();
             cluster.kill(id);
-            Duration returned = load.returned(killedNanos, PARTITIONS, PATIENCE);
+            Duration returned = load.returned(killedNanos, PARTITIONS, TIMEOUT);
             load.stop();
             reporter.publishEntry("writes after the kill of " + id, returned.toMillis() + " ms; " + load.summary());
             String reader = other(id);
             InParallel.map(keys, key -> {
-                Answer read = cluster.read(reader, key);
+                NodeResponse read = cluster.read(reader, key);
                 assertThat(read.status()).as("%s: %s", key, read.body()).isIn(200, 404);
                 load.assertAllowed(key, read.text("value"));
                 return key;
@@ -69,10 +69,10 @@ final class WorkerLoss {
     void awaitReplaced(String worker) {
         long begunNanos = System.nanoTime();
         await("replaced")
-                .atMost(WHOLE_LIMIT)
+                .atMost(HEALTHY_TIMEOUT)
                 .untilAsserted(() -> assertThat(replicas().values())
                         .allSatisfy(replicas -> assertThat(replicas).hasSize(3).doesNotContain(worker)));
-        cluster.awaitWhole(WHOLE_LIMIT);
+        cluster.awaitHealthy(HEALTHY_TIMEOUT);
         reporter.publishEntry(
                 "re-replication",
                 Duration.ofNanos(System.nanoTime() - begunNanos).toMillis() + " ms");
@@ -110,13 +110,13 @@ final class WorkerLoss {
     /** Asserts that the worker returns the value or declines to serve a local read. */
     void assertNothingStale(String worker, String value) {
         InParallel.map(keys(), key -> {
-            Answer local = cluster.readLocal(worker, key);
+            NodeResponse local = cluster.readLocal(worker, key);
             if (local.isSuccess()) {
                 assertThat(local.text("value")).as("%s in %s", key, worker).isEqualTo(value);
             } else {
                 assertThat(local.status()).as(local.body()).isIn(421, 503);
             }
-            Answer read = cluster.read(worker, key);
+            NodeResponse read = cluster.read(worker, key);
             assertThat(read.text("value")).as("%s: %s", key, read.body()).isEqualTo(value);
             return key;
         });

@@ -97,9 +97,9 @@ final class WriteLoad implements AutoCloseable {
     }
 
     /** Returns the time until every partition had acknowledged a write that started after {@code sinceNanos}. */
-    Duration returned(long sinceNanos, int partitions, Duration patience) {
+    Duration returned(long sinceNanos, int partitions, Duration timeout) {
         await("a write to each partition after the fault")
-                .atMost(patience)
+                .atMost(timeout)
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> firstSuccesses(sinceNanos, partitions).size() == partitions);
         return Duration.ofNanos(firstSuccesses(sinceNanos, partitions).values().stream()

@@ -22,7 +22,7 @@ import picocli.CommandLine;
 /** Tests {@code torture --check}. */
 class HistoryCheckTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
     void aLinearizableHistoryPasses() throws IOException {
@@ -55,7 +55,7 @@ class HistoryCheckTest {
 
     private Path written(List<Operation> history) throws IOException {
         return Files.write(
-                folder.resolve("history.jsonl"),
+                directory.resolve("history.jsonl"),
                 history.stream().map(HistoryCodec::line).toList());
     }
 

@@ -21,7 +21,7 @@ class TortureIT {
 
     @Test
     void a_short_run_has_no_violations_and_a_tampered_history_is_detected(TestReporter reporter) throws IOException {
-        Path folder = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
+        Path directory = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
                 .resolve("torture");
 
         Ended ended = torture(
@@ -29,24 +29,24 @@ class TortureIT {
                 "--seed=" + SEED,
                 "--backup=2",
                 "--faults=" + FAULTS,
-                "--data=" + folder,
+                "--data=" + directory,
                 "--port=" + PortBlock.free());
 
         reporter.publishEntry("torture", ended.printed());
         assertThat(ended.exitCode()).as(ended.printed()).isZero();
         assertThat(ended.printed()).contains("restores: 2,");
-        assertThat(torture("--check=" + changed(folder)).exitCode()).isEqualTo(TortureMain.VIOLATION);
+        assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);
     }
 
     /** The recorded history with one read that saw what was never written. */
-    private static Path changed(Path folder) throws IOException {
-        List<String> lines = new ArrayList<>(Files.readAllLines(folder.resolve("history.jsonl")));
+    private static Path changed(Path directory) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(directory.resolve("history.jsonl")));
         int read = 0;
         while (!lines.get(read).contains("\"found\":\"")) {
             read++;
         }
         lines.set(read, lines.get(read).replaceFirst("\"found\":\"[^\"]*\"", "\"found\":\"planted\""));
-        return Files.write(folder.resolve("changed.jsonl"), lines);
+        return Files.write(directory.resolve("changed.jsonl"), lines);
     }
 
     private record Ended(int exitCode, String printed) {}

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LostServerException;
-import io.quorate.benchmarks.load.Span;
+import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.peers.QuorateStore;
 import io.quorate.cli.Pause;
@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** A background load that survives the loss of a worker by reconnecting to the remaining ones. */
-final class SteadyLoad implements Span, AutoCloseable {
+final class SteadyLoad implements MeasurementListener, AutoCloseable {
     private static final Timing LONG = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
     private static final int MAX_TIMES = 10_000;
     private static final long PAUSE_MILLIS = 20;
@@ -19,7 +19,7 @@ final class SteadyLoad implements Span, AutoCloseable {
     private final QuorateStore cluster;
     private final Load load;
     private final FutureTask<Boolean> task = new FutureTask<>(this::go, true);
-    private volatile boolean anew;
+    private volatile boolean reconnect;
     private volatile boolean ended;
 
     /** Starts the load on its own thread. No other load may run on the cluster until it is closed. */
@@ -31,9 +31,9 @@ final class SteadyLoad implements Span, AutoCloseable {
 
     private void go() {
         for (int i = 0; i < MAX_TIMES && !ended; i++) {
-            anew = false;
+            reconnect = false;
             try {
-                cluster.throughLiving().run(load, LONG, this);
+                cluster.throughLiveWorkers().run(load, LONG, this);
             } catch (LostServerException lost) {
                 Pause.millis(PAUSE_MILLIS);
             }
@@ -42,18 +42,18 @@ final class SteadyLoad implements Span, AutoCloseable {
 
     /** Spreads the connections over all workers again. */
     void spread() {
-        anew = true;
+        reconnect = true;
     }
 
     @Override
-    public void begins() {}
+    public void onStart() {}
 
     @Override
-    public void ends() {}
+    public void onEnd() {}
 
     @Override
-    public boolean isEnough() {
-        return anew || ended;
+    public boolean shouldStop() {
+        return reconnect || ended;
     }
 
     /** Stops the load and waits for all responses. */

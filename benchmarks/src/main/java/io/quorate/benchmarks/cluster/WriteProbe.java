@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteProbe implements AutoCloseable {
     private static final long STEP_MILLIS = 10;
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_WRITES = 100_000;
     private static final int SUCCESS = 2;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final List<URI> places;
+    private final List<URI> targets;
     private final Thread thread;
-    private volatile @Nullable Wanted wanted;
+    private volatile @Nullable Waiter wanted;
     private volatile boolean ended;
 
     /** A pending wait for the acknowledgement of a write sent at or after {@code sinceNanos}. */
-    private record Wanted(long sinceNanos, CompletableFuture<Long> acknowledgedNanos) {}
+    private record Waiter(long sinceNanos, CompletableFuture<Long> acknowledgedNanos) {}
 
     /**
      * @param workers the HTTP addresses, used round-robin
@@ -45,7 +45,7 @@ final class WriteProbe implements AutoCloseable {
      */
     WriteProbe(List<String> workers, int partition, int partitions) {
         String key = key(partition, partitions);
-        places = workers.stream()
+        targets = workers.stream()
                 .map(worker -> URI.create(worker + "/kv/" + key))
                 .toList();
         thread = Thread.ofPlatform().daemon().name("bench-probe").start(this::write);
@@ -63,20 +63,20 @@ final class WriteProbe implements AutoCloseable {
 
     private void write() {
         for (int i = 0; i < MAX_WRITES && !ended && Pause.millis(STEP_MILLIS); i++) {
-            HttpRequest request = HttpRequest.newBuilder(places.get(i % places.size()))
-                    .timeout(ANSWER_LIMIT)
+            HttpRequest request = HttpRequest.newBuilder(targets.get(i % targets.size()))
+                    .timeout(RESPONSE_TIMEOUT)
                     .PUT(BodyPublishers.ofString(Integer.toString(i)))
                     .build();
             long sentNanos = System.nanoTime();
             var _ = http.sendAsync(request, BodyHandlers.discarding())
-                    .thenAccept(answer -> answered(sentNanos, answer));
+                    .thenAccept(response -> answered(sentNanos, response));
         }
     }
 
-    private void answered(long sentNanos, HttpResponse<?> answer) {
+    private void answered(long sentNanos, HttpResponse<?> response) {
         long now = System.nanoTime();
-        Wanted waiting = wanted;
-        if (waiting != null && answer.statusCode() / 100 == SUCCESS && sentNanos - waiting.sinceNanos >= 0) {
+        Waiter waiting = wanted;
+        if (waiting != null && response.statusCode() / 100 == SUCCESS && sentNanos - waiting.sinceNanos >= 0) {
             waiting.acknowledgedNanos.complete(now);
         }
     }
@@ -88,7 +88,7 @@ final class WriteProbe implements AutoCloseable {
      * @throws IllegalStateException on timeout
      */
     Duration acknowledgedAfter(long sinceNanos, Duration limit) {
-        Wanted waiting = new Wanted(sinceNanos, new CompletableFuture<>());
+        Waiter waiting = new Waiter(sinceNanos, new CompletableFuture<>());
         wanted = waiting;
         try {
             return Duration.ofNanos(
@@ -98,7 +98,7 @@ final class WriteProbe implements AutoCloseable {
             throw new IllegalStateException("Interrupted.", e);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException(
-                    "No write to %s was acknowledged for %d s.".formatted(places.getFirst(), limit.toSeconds()), e);
+                    "No write to %s was acknowledged for %d s.".formatted(targets.getFirst(), limit.toSeconds()), e);
         }
     }
 

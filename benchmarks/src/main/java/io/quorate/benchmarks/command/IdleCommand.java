@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.peers.IdleWatch;
+import io.quorate.benchmarks.peers.IdleBenchmark;
 import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.Idle;
 import io.quorate.benchmarks.wire.Content;
@@ -23,7 +23,7 @@ public final class IdleCommand implements Callable<Integer> {
     private Output output = new Output();
 
     @Mixin
-    private WorkFolder work = new WorkFolder();
+    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--workers",
@@ -49,7 +49,7 @@ public final class IdleCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Workspace workspace = new Workspace(work.make(), new Content(Content.STAMP_BYTES), 1)) {
-            Idle idle = IdleWatch.watch(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
+            Idle idle = IdleBenchmark.watch(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
             output.print(idle.text(), idle);
             return ExitCode.OK;
         }

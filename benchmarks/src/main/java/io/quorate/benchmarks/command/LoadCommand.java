@@ -1,14 +1,14 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.load.Findings;
-import io.quorate.benchmarks.load.Generator;
-import io.quorate.benchmarks.load.Kind;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.load.Span;
-import io.quorate.benchmarks.load.Spread;
+import io.quorate.benchmarks.load.MeasurementListener;
+import io.quorate.benchmarks.load.ReadBackResult;
+import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.load.WorkloadType;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.Wait;
 import io.quorate.cli.ExitCode;
@@ -124,7 +124,7 @@ public final class LoadCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Load> wanted = loads();
-        Generator generator = generator();
+        LoadGenerator generator = generator();
         if (!noFill) {
             output.event("filling", "Filling %,d keys…".formatted(keys));
             generator.fill();
@@ -132,32 +132,32 @@ public final class LoadCommand implements Callable<Integer> {
         Timing timing = new Timing(duration(warmUp), duration(seconds), rate);
         boolean writes = !noFill;
         for (Load load : wanted) {
-            LoadResult result = generator.run(load, timing, Span.UNHEARD);
+            LoadResult result = generator.run(load, timing, MeasurementListener.NONE);
             output.print(result.text(), result);
             writes |= load.kind().writes();
         }
         return writes ? readBack(generator) : ExitCode.OK;
     }
 
-    private int readBack(Generator generator) {
-        Findings findings = generator.readBack();
+    private int readBack(LoadGenerator generator) {
+        ReadBackResult findings = generator.readBack();
         output.print(findings.text(), findings);
         return findings.lost() == 0 ? ExitCode.OK : ExitCode.VIOLATION;
     }
 
     private List<Load> loads() {
         if (keys < 1 || keys > MAX_KEYS || valueBytes < Content.STAMP_BYTES || valueBytes > MAX_VALUE_BYTES) {
-            throw wrong("--keys must be between 1 and %d, and --value-bytes between %d and %d."
+            throw usageError("--keys must be between 1 and %d, and --value-bytes between %d and %d."
                     .formatted(MAX_KEYS, Content.STAMP_BYTES, MAX_VALUE_BYTES));
         }
         if (!(seconds > 0 && seconds <= 86_400 && warmUp >= 0 && warmUp <= 3_600 && rate >= 0)) {
-            throw wrong("--seconds must be positive and at most 86400, --warm-up between 0 and 3600, and --rate at"
+            throw usageError("--seconds must be positive and at most 86400, --warm-up between 0 and 3600, and --rate at"
                     + " least 0.");
         }
         List<Load> wanted = parsed();
         boolean isRedis = target == Target.redis || (target == Target.quorate && protocol == Protocol.redis);
-        if (isRedis && wanted.stream().anyMatch(load -> load.kind() == Kind.YCSB_E)) {
-            throw wrong("The Redis protocol has no range scans: ycsb-e requires --protocol http or client.");
+        if (isRedis && wanted.stream().anyMatch(load -> load.kind() == WorkloadType.YCSB_E)) {
+            throw usageError("The Redis protocol has no range scans: ycsb-e requires --protocol http or client.");
         }
         return wanted;
     }
@@ -166,37 +166,38 @@ public final class LoadCommand implements Callable<Integer> {
         try {
             return loads.stream().map(Load::parse).toList();
         } catch (IllegalArgumentException noLoad) {
-            throw wrong(String.valueOf(noLoad.getMessage()));
+            throw usageError(String.valueOf(noLoad.getMessage()));
         }
     }
 
-    private Generator generator() {
+    private LoadGenerator generator() {
         Content content = new Content(valueBytes);
         if (target == Target.quorate && protocol == Protocol.client) {
-            return Generator.throughClient(
+            return LoadGenerator.throughClient(
                     addresses().stream()
                             .map(address -> "http://" + text(address))
                             .toList(),
                     content,
                     keys);
         }
-        return Generator.over(spread(), target.wires(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
+        return LoadGenerator.over(
+                spread(), target.wires(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
     }
 
-    private Spread spread() {
+    private Routing spread() {
         String controller = leadersOf;
         if (controller == null) {
-            return Spread.any(addresses());
+            return Routing.any(addresses());
         }
         if (target != Target.quorate) {
-            throw wrong("--leaders-of requires --target quorate.");
+            throw usageError("--leaders-of requires --target quorate.");
         }
         return LeaderMap.spread(controller, protocol.portOffset(), keys);
     }
 
     private List<InetSocketAddress> addresses() {
         if (at.isEmpty()) {
-            throw wrong("Specify the store with --at HOST:PORT or --leaders-of http://HOST:PORT.");
+            throw usageError("Specify the store with --at HOST:PORT or --leaders-of http://HOST:PORT.");
         }
         return at.stream().map(this::address).toList();
     }
@@ -204,7 +205,7 @@ public final class LoadCommand implements Callable<Integer> {
     private InetSocketAddress address(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-            throw wrong("Invalid address '" + text + "': expected HOST:PORT.");
+            throw usageError("Invalid address '" + text + "': expected HOST:PORT.");
         }
         return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)) & 0xFFFF);
     }
@@ -217,7 +218,7 @@ public final class LoadCommand implements Callable<Integer> {
         return Duration.ofMillis((long) (wantedSeconds * 1_000));
     }
 
-    private ParameterException wrong(String why) {
+    private ParameterException usageError(String why) {
         return new ParameterException(spec.commandLine(), why);
     }
 }

@@ -1,16 +1,16 @@
 package io.quorate.benchmarks.command;
 
+import io.quorate.benchmarks.peers.InterleavedRounds;
 import io.quorate.benchmarks.peers.Machine;
 import io.quorate.benchmarks.peers.Stores;
 import io.quorate.benchmarks.peers.Subject;
-import io.quorate.benchmarks.peers.Turns;
 import io.quorate.benchmarks.peers.Workspace;
-import io.quorate.benchmarks.report.Claim;
+import io.quorate.benchmarks.report.Comparison;
 import io.quorate.benchmarks.report.FirstMinute;
 import io.quorate.benchmarks.report.MarkdownReport;
 import io.quorate.benchmarks.report.Measurement;
 import io.quorate.benchmarks.report.ReportFile;
-import io.quorate.benchmarks.report.RunFacts;
+import io.quorate.benchmarks.report.RunDescription;
 import io.quorate.benchmarks.report.Series;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
@@ -51,7 +51,7 @@ public final class PeersCommand implements Callable<Integer> {
     private Output output = new Output();
 
     @Mixin
-    private WorkFolder work = new WorkFolder();
+    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
     private int rounds;
@@ -118,10 +118,11 @@ public final class PeersCommand implements Callable<Integer> {
                         .map(one -> one.subject().store())
                         .distinct()
                         .toList());
-                measurements.addAll(new Turns(stores, this::tell).run(together, rounds, Duration.ofSeconds(seconds)));
+                measurements.addAll(
+                        new InterleavedRounds(stores, this::print).run(together, rounds, Duration.ofSeconds(seconds)));
             }
             report(new MarkdownReport(
-                    facts(workspace.folder(), stores.versions()),
+                    facts(workspace.directory(), stores.versions()),
                     measurements,
                     stores.firstMinutes(),
                     stores.commandLine()));
@@ -136,7 +137,7 @@ public final class PeersCommand implements Callable<Integer> {
                     "--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
                             + " --value-bytes at least " + Content.STAMP_BYTES + ".");
         }
-        List<Series> series = Claim.series(one -> only.contains(one.subject())
+        List<Series> series = Comparison.series(one -> only.contains(one.subject())
                 && (loads.isEmpty() || loads.contains(one.load().toString())));
         if (series.isEmpty()) {
             throw new ParameterException(
@@ -145,7 +146,7 @@ public final class PeersCommand implements Callable<Integer> {
         return series;
     }
 
-    private void tell(Measurement one) {
+    private void print(Measurement one) {
         output.print(
                 "%d  %-42s %s   %.0f µs CPU"
                         .formatted(
@@ -156,14 +157,14 @@ public final class PeersCommand implements Callable<Integer> {
                 one);
     }
 
-    private RunFacts facts(Path folder, List<String> versions) {
+    private RunDescription facts(Path directory, List<String> versions) {
         String command = "./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --value-bytes %d"
                         .formatted(rounds, seconds, warmUp, keys, valueBytes)
                 + words("--only", only.size() == Subject.values().length ? List.of() : only)
                 + words("--load", loads);
-        return new RunFacts(
+        return new RunDescription(
                 LocalDate.now(ZoneOffset.UTC),
-                Machine.text(folder),
+                Machine.text(directory),
                 versions,
                 command,
                 rounds,

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.cluster.Copying;
-import io.quorate.benchmarks.cluster.LostForGood;
-import io.quorate.benchmarks.cluster.LostWorkers;
-import io.quorate.benchmarks.cluster.RecoveryGoals;
+import io.quorate.benchmarks.cluster.FailoverBenchmark;
+import io.quorate.benchmarks.cluster.RecoverySummary;
+import io.quorate.benchmarks.cluster.RereplicationBenchmark;
+import io.quorate.benchmarks.cluster.TransferResult;
 import io.quorate.benchmarks.peers.Workspace;
-import io.quorate.benchmarks.report.Goal;
+import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
@@ -41,7 +41,7 @@ public final class RecoveryCommand implements Callable<Integer> {
     private Output output = new Output();
 
     @Mixin
-    private WorkFolder work = new WorkFolder();
+    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--kills",
@@ -65,23 +65,24 @@ public final class RecoveryCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--kills must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI + ".");
         }
-        List<Goal> goals = new ArrayList<>();
+        List<SummaryRow> goals = new ArrayList<>();
         if (kills > 0) {
             output.event("progress", "Starting and filling three workers…");
             try (Workspace workspace = new Workspace(work.make(), new Content(VALUE_BYTES), KEYS)) {
-                goals.addAll(RecoveryGoals.of(
-                        LostWorkers.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
+                goals.addAll(RecoverySummary.of(
+                        FailoverBenchmark.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
             }
         }
         if (fillMebi > 0) {
             int keys = fillMebi * LARGE_VALUES_PER_MEBI;
             try (Workspace workspace = new Workspace(work.make(), new Content(LARGE_VALUE_BYTES), keys)) {
-                Copying copying = LostForGood.watch(workspace, line -> output.event("progress", line));
+                TransferResult copying =
+                        RereplicationBenchmark.measure(workspace, line -> output.event("progress", line));
                 output.print(copying.text(), copying);
-                goals.addAll(RecoveryGoals.of(copying));
+                goals.addAll(RecoverySummary.of(copying));
             }
         }
-        output.print(Goal.table(goals), goals);
+        output.print(SummaryRow.table(goals), goals);
         return ExitCode.OK;
     }
 }

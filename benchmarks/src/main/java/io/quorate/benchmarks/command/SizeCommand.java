@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.cluster.KeysFigures;
-import io.quorate.benchmarks.cluster.ManyKeys;
-import io.quorate.benchmarks.cluster.ManyPartitions;
+import io.quorate.benchmarks.cluster.KeyCountBenchmark;
+import io.quorate.benchmarks.cluster.KeyCountResult;
+import io.quorate.benchmarks.cluster.PartitionCountBenchmark;
 import io.quorate.benchmarks.peers.Workspace;
-import io.quorate.benchmarks.report.Goal;
+import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
@@ -39,7 +39,7 @@ public final class SizeCommand implements Callable<Integer> {
     private Output output = new Output();
 
     @Mixin
-    private WorkFolder work = new WorkFolder();
+    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--keys",
@@ -69,27 +69,27 @@ public final class SizeCommand implements Callable<Integer> {
                     "--keys must be between 0 and " + MAX_KEYS + ", and --partitions 0 or powers of two.");
         }
         String[] flags = memory == null ? new String[0] : new String[] {"--memory=" + memory};
-        List<KeysFigures> byKeys = new ArrayList<>();
+        List<KeyCountResult> byKeys = new ArrayList<>();
         for (int count : keys.stream().filter(wanted -> wanted > 0).toList()) {
             output.event("progress", "Filling three workers with %,d keys…".formatted(count));
             try (Workspace workspace = workspace(count)) {
-                byKeys.add(ManyKeys.measure(workspace, line -> output.event("progress", line), flags));
+                byKeys.add(KeyCountBenchmark.measure(workspace, line -> output.event("progress", line), flags));
             }
         }
-        List<Goal> goals = new ArrayList<>();
+        List<SummaryRow> goals = new ArrayList<>();
         for (int count : partitions.stream().filter(wanted -> wanted > 0).toList()) {
             output.event("progress", "Starting three workers with %,d partitions…".formatted(count));
             try (Workspace workspace = workspace(1)) {
-                ManyPartitions figures = ManyPartitions.measure(workspace, count, flags);
+                PartitionCountBenchmark figures = PartitionCountBenchmark.measure(workspace, count, flags);
                 output.print(figures.text(), figures);
                 goals.addAll(figures.goals());
             }
         }
         if (!byKeys.isEmpty()) {
-            output.print(KeysFigures.table(byKeys) + "\n", byKeys);
+            output.print(KeyCountResult.table(byKeys) + "\n", byKeys);
         }
         if (!goals.isEmpty()) {
-            output.print(Goal.table(goals), goals);
+            output.print(SummaryRow.table(goals), goals);
         }
         return ExitCode.OK;
     }

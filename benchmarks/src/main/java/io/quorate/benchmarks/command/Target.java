@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.load.WireKind;
+import io.quorate.benchmarks.load.WireFactory;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.EtcdWire;
 import io.quorate.benchmarks.wire.HttpWire;
@@ -13,7 +13,7 @@ enum Target {
     redis,
     etcd;
 
-    WireKind wires(Protocol protocol, Content content, Wait redisWait) {
+    WireFactory wires(Protocol protocol, Content content, Wait redisWait) {
         return switch (this) {
             case quorate ->
                 protocol == Protocol.http

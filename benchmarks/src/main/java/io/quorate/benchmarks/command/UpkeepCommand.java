@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.cluster.Upkeep;
+import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
 import io.quorate.benchmarks.peers.Workspace;
-import io.quorate.benchmarks.report.Goal;
+import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
@@ -38,7 +38,7 @@ public final class UpkeepCommand implements Callable<Integer> {
     private Output output = new Output();
 
     @Mixin
-    private WorkFolder work = new WorkFolder();
+    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--fill-mib",
@@ -70,19 +70,19 @@ public final class UpkeepCommand implements Callable<Integer> {
                     "--rate and --restore-keys must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI
                             + ".");
         }
-        List<Goal> goals = new ArrayList<>();
+        List<SummaryRow> goals = new ArrayList<>();
         if (fillMebi > 0) {
             try (Workspace workspace =
                     new Workspace(work.make(), new Content(VALUE_BYTES), fillMebi * VALUES_PER_MEBI)) {
-                goals.addAll(Upkeep.measure(workspace, rate, line -> output.event("progress", line)));
+                goals.addAll(MaintenanceBenchmark.measure(workspace, rate, line -> output.event("progress", line)));
             }
         }
         if (restoreKeys > 0) {
             try (Workspace workspace = new Workspace(work.make(), new Content(SMALL_VALUE_BYTES), restoreKeys)) {
-                goals.add(Upkeep.restore(workspace, line -> output.event("progress", line)));
+                goals.add(MaintenanceBenchmark.restore(workspace, line -> output.event("progress", line)));
             }
         }
-        output.print(Goal.table(goals), goals);
+        output.print(SummaryRow.table(goals), goals);
         return ExitCode.OK;
     }
 }

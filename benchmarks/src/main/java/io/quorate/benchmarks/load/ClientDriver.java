@@ -34,16 +34,16 @@ final class ClientDriver implements Driver {
     }
 
     @Override
-    public void run(Course course, Load width, Duration limit) {
+    public void run(Workload workload, Load width, Duration limit) {
         var builder = QuorateClient.builder().maxInFlight(width.inFlight());
         addresses.forEach(builder::address);
         try (QuorateClient client = builder.build()) {
-            new Calls(client, content, course, System.nanoTime() + limit.toNanos()).run(width);
+            new Calls(client, content, workload, System.nanoTime() + limit.toNanos()).run(width);
         }
     }
 
     /** The calls of one run. Access to the workload is synchronized. */
-    private record Calls(QuorateClient client, Content content, Course course, long deadlineNanos) {
+    private record Calls(QuorateClient client, Content content, Workload workload, long deadlineNanos) {
         void run(Load width) {
             Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
             List<Thread> threads = new ArrayList<>();
@@ -51,7 +51,7 @@ final class ClientDriver implements Driver {
                 int number = i / width.depth();
                 threads.add(Thread.ofVirtual()
                         .uncaughtExceptionHandler((thread, thrown) -> failures.add(thrown))
-                        .start(() -> callWhileThereIs(number)));
+                        .start(() -> callUntilFinished(number)));
             }
             threads.forEach(Calls::join);
             Throwable thrown = failures.peek();
@@ -69,15 +69,15 @@ final class ClientDriver implements Driver {
             }
         }
 
-        private void callWhileThereIs(int number) {
+        private void callUntilFinished(int number) {
             Request request = new Request();
             while (true) {
                 boolean asked;
-                synchronized (course) {
-                    if (course.isOver()) {
+                synchronized (workload) {
+                    if (workload.isFinished()) {
                         return;
                     }
-                    asked = course.next(number, request);
+                    asked = workload.next(number, request);
                 }
                 if (asked) {
                     call(request);
@@ -93,12 +93,12 @@ final class ClientDriver implements Driver {
         private void call(Request request) {
             boolean again = true;
             while (again) {
-                String refusal = answer(request);
-                synchronized (course) {
+                String refusal = execute(request);
+                synchronized (workload) {
                     if (refusal.isEmpty()) {
-                        again = course.done(request);
+                        again = workload.done(request);
                     } else {
-                        course.refused(request, refusal);
+                        workload.failed(request, refusal);
                         again = false;
                     }
                 }
@@ -106,7 +106,7 @@ final class ClientDriver implements Driver {
         }
 
         /** Executes the request. Returns the error message, or an empty string on success. */
-        private String answer(Request request) {
+        private String execute(Request request) {
             request.found = Content.NO_STAMP;
             ByteBuffer key = ByteBuffer.allocate(Content.KEY_BYTES);
             Content.key(key, request.key);

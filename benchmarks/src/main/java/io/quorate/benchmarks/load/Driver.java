@@ -11,5 +11,5 @@ interface Driver {
      * @param limit the timeout of the whole run
      * @throws LostServerException if the server is unreachable or unresponsive, or the timeout expires
      */
-    void run(Course course, Load width, Duration limit);
+    void run(Workload workload, Load width, Duration limit);
 }

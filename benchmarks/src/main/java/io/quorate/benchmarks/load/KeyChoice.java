@@ -12,18 +12,18 @@ final class KeyChoice {
     /** The maximum number of keys in one scan. */
     static final int MAX_SCANNED = 100;
 
-    private final Kind kind;
-    private final Spread spread;
-    private final Ledger ledger;
+    private final WorkloadType kind;
+    private final Routing spread;
+    private final WriteTracker ledger;
     private final RandomGenerator random;
     private final Zipf zipf;
 
-    KeyChoice(Kind kind, Spread spread, Ledger ledger, long seed) {
+    KeyChoice(WorkloadType kind, Routing spread, WriteTracker ledger, long seed) {
         this.kind = kind;
         this.spread = spread;
         this.ledger = ledger;
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-        this.zipf = new Zipf(kind.skew() == Kind.Skew.NONE ? 1 : ledger.keys());
+        this.zipf = new Zipf(kind.skew() == WorkloadType.Skew.NONE ? 1 : ledger.keys());
     }
 
     /** Fills in the connection's next request. */

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Assigns keys to their leaders, using a controller's {@code /map}. */
 public final class LeaderMap {
-    private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private LeaderMap() {}
@@ -34,12 +34,12 @@ public final class LeaderMap {
      * @param portOffset the offset from a worker's HTTP port to the port to connect to
      * @throws LostServerException if the partition map cannot be fetched
      */
-    public static Spread spread(String controller, int portOffset, int keys) {
+    public static Routing spread(String controller, int portOffset, int keys) {
         try (HttpClient http = HttpClient.newHttpClient()) {
             URI map = URI.create(controller + "/map");
-            HttpResponse<String> answer =
-                    http.send(HttpRequest.newBuilder(map).timeout(ASK_LIMIT).build(), BodyHandlers.ofString());
-            return of(MAPPER.readTree(answer.body()), portOffset, keys);
+            HttpResponse<String> response = http.send(
+                    HttpRequest.newBuilder(map).timeout(REQUEST_TIMEOUT).build(), BodyHandlers.ofString());
+            return of(MAPPER.readTree(response.body()), portOffset, keys);
         } catch (IOException | JacksonException | IllegalArgumentException unanswered) {
             throw new LostServerException(
                     "Cannot fetch %s/map: %s.".formatted(controller, unanswered.getMessage()), unanswered);
@@ -50,7 +50,7 @@ public final class LeaderMap {
     }
 
     /** Throws {@link IllegalArgumentException} for a map in which a partition has no leader. */
-    static Spread of(JsonNode map, int portOffset, int keys) {
+    static Routing of(JsonNode map, int portOffset, int keys) {
         Partitioning partitioning = new Partitioning(map.path("partitions").asInt(0));
         Map<String, List<Integer>> byWorker = new TreeMap<>();
         ByteBuffer text = ByteBuffer.allocate(Content.KEY_BYTES);
@@ -62,8 +62,8 @@ public final class LeaderMap {
             byWorker.computeIfAbsent(leader.path("worker").asString(""), worker -> new ArrayList<>())
                     .add(key);
         }
-        return new Spread(byWorker.entrySet().stream()
-                .map(led -> new Spread.Group(address(map, led.getKey(), portOffset), led.getValue()))
+        return new Routing(byWorker.entrySet().stream()
+                .map(led -> new Routing.Group(address(map, led.getKey(), portOffset), led.getValue()))
                 .toList());
     }
 

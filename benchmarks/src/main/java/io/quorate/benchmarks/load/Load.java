@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param connections 1 to {@link #MAX_CONNECTIONS}
  * @param depth 1 to {@link #MAX_DEPTH}
  */
-public record Load(Kind kind, int connections, int depth) {
+public record Load(WorkloadType kind, int connections, int depth) {
     /** The connection limit of a worker. */
     public static final int MAX_CONNECTIONS = 10_000;
 
@@ -37,9 +37,9 @@ public record Load(Kind kind, int connections, int depth) {
             throw new IllegalArgumentException("Invalid workload '" + text
                     + "': expected KIND:CONNECTIONS or KIND:CONNECTIONSxDEPTH, such as put:64x16.");
         }
-        Kind kind = Kind.named(form.group(1))
+        WorkloadType kind = WorkloadType.named(form.group(1))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "Unknown workload '" + form.group(1) + "'. Valid workloads: " + Kind.names() + "."));
+                        "Unknown workload '" + form.group(1) + "'. Valid workloads: " + WorkloadType.names() + "."));
         String depth = form.group(3);
         return new Load(kind, Integer.parseInt(form.group(2)), depth == null ? 1 : Integer.parseInt(depth));
     }

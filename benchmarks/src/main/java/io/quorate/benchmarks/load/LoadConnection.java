@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.load;
 
-import io.quorate.benchmarks.wire.AnswerListener;
 import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.ResponseListener;
 import io.quorate.benchmarks.wire.Wire;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,7 +13,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** One connection and its requests in flight. Not thread-safe. */
-final class LoadConnection implements AnswerListener {
+final class LoadConnection implements ResponseListener {
     private static final int MIN_BUFFER_BYTES = 16 << 10;
     private static final int CONTROL_BYTES = 1 << 10;
 
@@ -21,52 +21,53 @@ final class LoadConnection implements AnswerListener {
     private final InetSocketAddress address;
     private final SocketChannel channel;
     private final SelectionKey key;
-    private final Course course;
+    private final Workload workload;
     private final Wire wire;
     private final ByteBuffer in;
     private final ByteBuffer out;
-    private final @Nullable Request[] onTheirWay;
+    private final @Nullable Request[] inFlight;
     private final Deque<Request> free = new ArrayDeque<>();
-    private final Deque<Request> owed = new ArrayDeque<>();
+    private final Deque<Request> followUps = new ArrayDeque<>();
     private long written;
     private int unanswered;
 
     /** @param key the selection key of a connected, non-blocking channel */
-    LoadConnection(int number, InetSocketAddress address, SelectionKey key, Load load, WireKind kind, Course course) {
+    LoadConnection(
+            int number, InetSocketAddress address, SelectionKey key, Load load, WireFactory kind, Workload workload) {
         this.number = number;
         this.address = address;
         this.channel = (SocketChannel) key.channel();
         this.key = key;
-        this.course = course;
+        this.workload = workload;
         // Responses may arrive out of order, so at least four slots per request leave room for stragglers.
-        int places = Integer.highestOneBit(load.depth() * 8 - 1);
-        this.wire = kind.on(places);
-        this.onTheirWay = new Request[places];
-        int keys = load.kind() == Kind.YCSB_E ? KeyChoice.MAX_SCANNED : 1;
-        this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * wire.answerBytes(keys)));
+        int slots = Integer.highestOneBit(load.depth() * 8 - 1);
+        this.wire = kind.on(slots);
+        this.inFlight = new Request[slots];
+        int keys = load.kind() == WorkloadType.YCSB_E ? KeyChoice.MAX_SCANNED : 1;
+        this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * wire.responseBytes(keys)));
         int requests = Math.min(load.depth(), Math.max(1, MIN_BUFFER_BYTES / wire.requestBytes()));
         this.out = ByteBuffer.allocateDirect(requests * wire.requestBytes() + CONTROL_BYTES);
         for (int i = 0; i < load.depth(); i++) {
             free.push(new Request());
         }
-        wire.greet(out);
+        wire.writePreface(out);
     }
 
     /** Returns the number of outstanding requests. */
     int unanswered() {
-        return unanswered + owed.size();
+        return unanswered + followUps.size();
     }
 
     /** Sends the workload's next requests while slots and buffer space are available. */
-    void ask() {
+    void sendRequests() {
         while (wire.isOpen()
                 && out.remaining() >= wire.requestBytes() + CONTROL_BYTES / 2
-                && onTheirWay[place(written)] == null) {
+                && inFlight[slot(written)] == null) {
             Request request = nextRequest();
             if (request == null) {
                 break;
             }
-            onTheirWay[place(written++)] = request;
+            inFlight[slot(written++)] = request;
             unanswered++;
             write(request);
         }
@@ -74,12 +75,12 @@ final class LoadConnection implements AnswerListener {
     }
 
     private @Nullable Request nextRequest() {
-        Request second = owed.poll();
+        Request second = followUps.poll();
         if (second != null) {
             return second;
         }
         Request request = free.poll();
-        if (request != null && !course.next(number, request)) {
+        if (request != null && !workload.next(number, request)) {
             free.push(request);
             return null;
         }
@@ -141,8 +142,8 @@ final class LoadConnection implements AnswerListener {
     public void done(long request, long stamp) {
         Request answered = take(request);
         answered.found = stamp;
-        if (course.done(answered)) {
-            owed.add(answered);
+        if (workload.done(answered)) {
+            followUps.add(answered);
         } else {
             free.push(answered);
         }
@@ -154,24 +155,24 @@ final class LoadConnection implements AnswerListener {
     }
 
     @Override
-    public void refused(long request, String why) {
+    public void failed(long request, String why) {
         Request answered = take(request);
-        course.refused(answered, why);
+        workload.failed(answered, why);
         free.push(answered);
     }
 
     private Request take(long request) {
-        Request answered = onTheirWay[place(request)];
+        Request answered = inFlight[slot(request)];
         if (answered == null) {
             throw new LostServerException(address + " sent a response without a request.");
         }
-        onTheirWay[place(request)] = null;
+        inFlight[slot(request)] = null;
         unanswered--;
         return answered;
     }
 
-    private int place(long request) {
-        return (int) request & (onTheirWay.length - 1);
+    private int slot(long request) {
+        return (int) request & (inFlight.length - 1);
     }
 
     void close() {

@@ -7,19 +7,19 @@ import java.util.Deque;
 import java.util.List;
 
 /** Reads a sample of the keys, and finds those whose value is older than one that was acknowledged. */
-final class ReadBack implements Course {
+final class ReadBack implements Workload {
     /** The approximate number of keys to read back. */
     static final int SAMPLE = 20_000;
 
     private static final int DESCRIBED = 10;
 
-    private final Ledger ledger;
+    private final WriteTracker ledger;
     private final Deque<Integer> keys = new ArrayDeque<>();
     private final List<String> described = new ArrayList<>();
     private int left;
     private int lost;
 
-    ReadBack(Ledger ledger) {
+    ReadBack(WriteTracker ledger) {
         this.ledger = ledger;
         int step = Math.max(1, ledger.keys() / SAMPLE);
         for (int key = 0; key < ledger.keys(); key += step) {
@@ -30,8 +30,8 @@ final class ReadBack implements Course {
         left = keys.size();
     }
 
-    Findings findings(int asked) {
-        return new Findings(asked, lost, described);
+    ReadBackResult findings(int request) {
+        return new ReadBackResult(request, lost, described);
     }
 
     int size() {
@@ -69,12 +69,12 @@ final class ReadBack implements Course {
     }
 
     @Override
-    public void refused(Request request, String why) {
+    public void failed(Request request, String why) {
         keys.add(request.key);
     }
 
     @Override
-    public boolean isOver() {
+    public boolean isFinished() {
         return left == 0;
     }
 }

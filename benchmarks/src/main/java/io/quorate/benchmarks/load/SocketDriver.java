@@ -22,25 +22,25 @@ final class SocketDriver implements Driver {
     private static final long SELECT_MILLIS = 100;
     private static final long SILENCE_LIMIT_NANOS = Duration.ofSeconds(15).toNanos();
 
-    private final Spread spread;
-    private final WireKind wires;
+    private final Routing spread;
+    private final WireFactory wires;
 
-    SocketDriver(Spread spread, WireKind wires) {
+    SocketDriver(Routing spread, WireFactory wires) {
         this.spread = spread;
         this.wires = wires;
     }
 
     @Override
-    public void run(Course course, Load width, Duration limit) {
+    public void run(Workload workload, Load width, Duration limit) {
         List<LoadConnection> connections = new ArrayList<>();
         try (Selector selector = Selector.open()) {
             try {
                 long beginNanos = System.nanoTime();
                 for (int i = 0; i < width.connections(); i++) {
-                    checkPatience(beginNanos, i);
-                    connections.add(connect(i, selector, width, course));
+                    checkConnectTimeout(beginNanos, i);
+                    connections.add(connect(i, selector, width, workload));
                 }
-                new Turns(selector, connections, course, limit).run();
+                new EventLoop(selector, connections, workload, limit).run();
             } finally {
                 connections.forEach(LoadConnection::close);
             }
@@ -49,14 +49,14 @@ final class SocketDriver implements Driver {
         }
     }
 
-    private static void checkPatience(long beginNanos, int connected) {
+    private static void checkConnectTimeout(long beginNanos, int connected) {
         if (System.nanoTime() - beginNanos > CONNECT_ALL_LIMIT_NANOS) {
             throw new LostServerException("The server accepted only %d connections in %d s."
                     .formatted(connected, CONNECT_ALL_LIMIT_NANOS / 1_000_000_000));
         }
     }
 
-    private LoadConnection connect(int number, Selector selector, Load width, Course course) throws IOException {
+    private LoadConnection connect(int number, Selector selector, Load width, Workload workload) throws IOException {
         InetSocketAddress address = spread.group(number).address();
         SocketChannel channel = SocketChannel.open();
         try {
@@ -70,35 +70,35 @@ final class SocketDriver implements Driver {
                     "Cannot connect to %s: %s.".formatted(address, refused.getMessage()), refused);
         }
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-        LoadConnection connection = new LoadConnection(number, address, key, width, wires, course);
+        LoadConnection connection = new LoadConnection(number, address, key, width, wires, workload);
         key.attach(connection);
         return connection;
     }
 
     /** The event loop that serves all connections. */
-    private static final class Turns {
+    private static final class EventLoop {
         private final Selector selector;
         private final List<LoadConnection> connections;
-        private final Course course;
+        private final Workload workload;
         private final Duration limit;
         private final long beginNanos = System.nanoTime();
-        private long heardNanos = beginNanos;
+        private long lastReceivedNanos = beginNanos;
         private int first;
 
-        Turns(Selector selector, List<LoadConnection> connections, Course course, Duration limit) {
+        EventLoop(Selector selector, List<LoadConnection> connections, Workload workload, Duration limit) {
             this.selector = selector;
             this.connections = connections;
-            this.course = course;
+            this.workload = workload;
             this.limit = limit;
         }
 
         void run() throws IOException {
-            connections.forEach(LoadConnection::ask);
-            try (Ticker _ = course.isPaced() ? Ticker.waking(selector) : Ticker.NONE) {
-                while (!(course.isOver() && unanswered() == 0)) {
+            connections.forEach(LoadConnection::sendRequests);
+            try (Ticker _ = workload.isPaced() ? Ticker.waking(selector) : Ticker.NONE) {
+                while (!(workload.isFinished() && unanswered() == 0)) {
                     selector.select(this::ready, SELECT_MILLIS);
-                    if (course.isPaced()) {
-                        askFromAnother();
+                    if (workload.isPaced()) {
+                        sendDueRequests();
                     }
                     checkTime();
                 }
@@ -108,16 +108,16 @@ final class SocketDriver implements Driver {
         private void ready(SelectionKey key) {
             LoadConnection connection = (LoadConnection) key.attachment();
             if (key.isReadable() && connection.receive() > 0) {
-                heardNanos = System.nanoTime();
+                lastReceivedNanos = System.nanoTime();
             }
-            connection.ask();
+            connection.sendRequests();
         }
 
         /** Offers due requests to the connections, starting with a different one each time. */
-        private void askFromAnother() {
+        private void sendDueRequests() {
             first = (first + 1) % connections.size();
             for (int i = 0; i < connections.size(); i++) {
-                connections.get((first + i) % connections.size()).ask();
+                connections.get((first + i) % connections.size()).sendRequests();
             }
         }
 
@@ -131,7 +131,7 @@ final class SocketDriver implements Driver {
 
         private void checkTime() {
             long now = System.nanoTime();
-            if (now - heardNanos > SILENCE_LIMIT_NANOS && unanswered() > 0) {
+            if (now - lastReceivedNanos > SILENCE_LIMIT_NANOS && unanswered() > 0) {
                 throw new LostServerException("The server has not responded for %d s; %d requests are in flight."
                         .formatted(SILENCE_LIMIT_NANOS / 1_000_000_000, unanswered()));
             }

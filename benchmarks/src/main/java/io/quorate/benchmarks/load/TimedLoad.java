@@ -4,36 +4,36 @@ import io.quorate.benchmarks.wire.Content;
 import org.HdrHistogram.Histogram;
 
 /** A workload that runs for a fixed time after a warm-up. */
-final class TimedLoad implements Course {
+final class TimedLoad implements Workload {
     private static final long MAX_LATENCY_NANOS = 120_000_000_000L;
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Load load;
     private final KeyChoice choice;
-    private final Ledger ledger;
+    private final WriteTracker ledger;
     private final Timing timing;
-    private final Span span;
+    private final MeasurementListener span;
     private final long countsFromNanos;
     private long endNanos;
     private final Histogram latencies = new Histogram(1, MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
 
-    private Pace pace;
+    private RequestSchedule pace;
     private boolean counts;
     private boolean over;
     private long operations;
-    private long refused;
+    private long failed;
     private long missing;
     private long unsent;
     private String refusal = "";
 
-    TimedLoad(Load load, KeyChoice choice, Ledger ledger, Timing timing, Span span) {
+    TimedLoad(Load load, KeyChoice choice, WriteTracker ledger, Timing timing, MeasurementListener span) {
         long now = System.nanoTime();
         this.load = load;
         this.choice = choice;
         this.ledger = ledger;
         this.timing = timing;
-        this.pace = new Pace(timing.perSecond(), now);
+        this.pace = new RequestSchedule(timing.perSecond(), now);
         this.span = span;
         this.countsFromNanos = now + timing.warmUp().toNanos();
         this.endNanos = countsFromNanos + timing.measured().toNanos();
@@ -46,7 +46,7 @@ final class TimedLoad implements Course {
                 seconds,
                 operations,
                 operations / seconds,
-                refused,
+                failed,
                 missing,
                 unsent,
                 LoadResult.Latency.of(latencies),
@@ -63,7 +63,7 @@ final class TimedLoad implements Course {
         request.beginNanos = pace.take(now);
         choice.draw(connection, request);
         if (request.action == Action.PUT || request.action == Action.INSERT) {
-            ledger.begins(request);
+            ledger.started(request);
         }
         return true;
     }
@@ -71,14 +71,14 @@ final class TimedLoad implements Course {
     private void moveTo(long now) {
         if (!counts && now - countsFromNanos >= 0) {
             counts = true;
-            pace = new Pace(timing.perSecond(), countsFromNanos);
-            span.begins();
+            pace = new RequestSchedule(timing.perSecond(), countsFromNanos);
+            span.onStart();
         }
-        if (!over && (now - endNanos >= 0 || span.isEnough())) {
+        if (!over && (now - endNanos >= 0 || span.shouldStop())) {
             over = true;
             endNanos = Math.min(endNanos, now);
-            unsent = pace.owed(endNanos);
-            span.ends();
+            unsent = pace.overdue(endNanos);
+            span.onEnd();
         }
     }
 
@@ -86,7 +86,7 @@ final class TimedLoad implements Course {
     public boolean done(Request request) {
         if (request.action == Action.READ_THEN_WRITE) {
             request.action = Action.PUT;
-            ledger.begins(request);
+            ledger.started(request);
             return true;
         }
         if (request.action == Action.PUT || request.action == Action.INSERT) {
@@ -105,13 +105,13 @@ final class TimedLoad implements Course {
     }
 
     @Override
-    public void refused(Request request, String why) {
-        refused += counts && !over ? 1 : 0;
+    public void failed(Request request, String why) {
+        failed += counts && !over ? 1 : 0;
         refusal = refusal.isEmpty() ? why : refusal;
     }
 
     @Override
-    public boolean isOver() {
+    public boolean isFinished() {
         moveTo(System.nanoTime());
         return over;
     }

@@ -31,16 +31,16 @@ public record CommandLineCost(String command, double seconds, double cpuSeconds)
                 IntStream.range(0, CALLS).mapToObj(call -> once(title, command)).toList();
         return new CommandLineCost(
                 title,
-                middle(calls.stream().map(CommandLineCost::seconds)),
-                middle(calls.stream().map(CommandLineCost::cpuSeconds)));
+                median(calls.stream().map(CommandLineCost::seconds)),
+                median(calls.stream().map(CommandLineCost::cpuSeconds)));
     }
 
-    private static double middle(Stream<Double> figures) {
+    private static double median(Stream<Double> figures) {
         return figures.sorted().skip(CALLS / 2).findFirst().orElseThrow();
     }
 
     private static CommandLineCost once(String title, List<String> command) {
-        long beginMicros = ProcessFigures.endedChildrenMicros();
+        long beginMicros = ProcessStats.endedChildrenMicros();
         long beginNanos = System.nanoTime();
         try {
             int exit = new ProcessBuilder(command)
@@ -58,6 +58,6 @@ public record CommandLineCost(String command, double seconds, double cpuSeconds)
             throw new IllegalStateException("Interrupted.", e);
         }
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        return new CommandLineCost(title, seconds, (ProcessFigures.endedChildrenMicros() - beginMicros) / 1e6);
+        return new CommandLineCost(title, seconds, (ProcessStats.endedChildrenMicros() - beginMicros) / 1e6);
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.peers;
 
-import io.quorate.benchmarks.load.Generator;
-import io.quorate.benchmarks.load.Spread;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.wire.EtcdWire;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +20,7 @@ public final class EtcdStore implements Store {
     private static final long QUOTA_BYTES = 8L << 30;
 
     private final List<ServerProcess> processes = new ArrayList<>();
-    private final Generator generator;
+    private final LoadGenerator generator;
 
     /** Starts the servers and waits until they are ready. */
     public EtcdStore(Workspace workspace) {
@@ -38,10 +38,10 @@ public final class EtcdStore implements Store {
             String health = url(port + member) + "/health";
             processes.get(member).await(READY_LIMIT, () -> Probe.http(health).contains("true"));
         }
-        Spread spread = Spread.any(IntStream.range(port, port + MEMBERS)
+        Routing spread = Routing.any(IntStream.range(port, port + MEMBERS)
                 .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
                 .toList());
-        generator = Generator.over(spread, places -> new EtcdWire(workspace.content(), places), workspace.keys());
+        generator = LoadGenerator.over(spread, places -> new EtcdWire(workspace.content(), places), workspace.keys());
     }
 
     private static String url(int port) {
@@ -62,7 +62,7 @@ public final class EtcdStore implements Store {
     }
 
     @Override
-    public Generator generator(Subject subject) {
+    public LoadGenerator generator(Subject subject) {
         return generator;
     }
 

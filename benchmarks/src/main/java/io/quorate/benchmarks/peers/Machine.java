@@ -31,9 +31,9 @@ public final class Machine {
     }
 
     /** Returns the file system type, such as {@code ext4} or {@code tmpfs}. */
-    public static String fileSystem(Path folder) {
+    public static String fileSystem(Path directory) {
         try {
-            return Files.getFileStore(folder).type();
+            return Files.getFileStore(directory).type();
         } catch (IOException unknown) {
             return "an unknown file system";
         }

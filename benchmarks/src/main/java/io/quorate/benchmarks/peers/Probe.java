@@ -22,8 +22,8 @@ final class Probe {
                     (HttpURLConnection) URI.create(address).toURL().openConnection();
             connection.setConnectTimeout(LIMIT_MILLIS);
             connection.setReadTimeout(LIMIT_MILLIS);
-            try (InputStream answer = connection.getInputStream()) {
-                return new String(answer.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
+            try (InputStream response = connection.getInputStream()) {
+                return new String(response.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
             }
         } catch (IOException notYet) {
             return "";
@@ -36,9 +36,9 @@ final class Probe {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), LIMIT_MILLIS);
             socket.setSoTimeout(LIMIT_MILLIS);
             socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            byte[] answer = new byte[MAX_ANSWER_BYTES];
-            int length = socket.getInputStream().read(answer);
-            return new String(answer, 0, Math.max(0, length), StandardCharsets.UTF_8);
+            byte[] response = new byte[MAX_ANSWER_BYTES];
+            int length = socket.getInputStream().read(response);
+            return new String(response, 0, Math.max(0, length), StandardCharsets.UTF_8);
         } catch (IOException notYet) {
             return "";
         }

@@ -34,9 +34,9 @@ record Program(String title, String name, String debianPackage) {
     }
 
     private Optional<Path> found() {
-        String folders = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        return Arrays.stream(folders.split(File.pathSeparator))
-                .map(folder -> Path.of(folder, name))
+        String directorys = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
+        return Arrays.stream(directorys.split(File.pathSeparator))
+                .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
                 .findFirst();
     }

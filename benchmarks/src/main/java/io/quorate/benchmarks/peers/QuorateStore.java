@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.peers;
 
-import io.quorate.benchmarks.load.Generator;
 import io.quorate.benchmarks.load.LeaderMap;
-import io.quorate.benchmarks.load.Spread;
-import io.quorate.benchmarks.load.WireKind;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.Routing;
+import io.quorate.benchmarks.load.WireFactory;
 import io.quorate.benchmarks.wire.HttpWire;
 import io.quorate.benchmarks.wire.RedisWire;
 import io.quorate.benchmarks.wire.Wait;
@@ -41,7 +41,7 @@ public final class QuorateStore implements Store {
     private final List<String> flags;
     private final int port;
     private final Path data;
-    private final Generator generator;
+    private final LoadGenerator generator;
     private ServerProcess process;
     private long startNanos;
 
@@ -61,8 +61,8 @@ public final class QuorateStore implements Store {
         this.kind = kind;
         this.flags = List.of(flags);
         this.port = workspace.ports().take(workers + 1, REDIS_OFFSET, PEER_OFFSET);
-        this.data = workspace.folder().resolve("data-" + port);
-        this.generator = Generator.over(any(REDIS_OFFSET), redis(), workspace.keys());
+        this.data = workspace.directory().resolve("data-" + port);
+        this.generator = LoadGenerator.over(any(REDIS_OFFSET), redis(), workspace.keys());
         this.process = start();
     }
 
@@ -150,16 +150,16 @@ public final class QuorateStore implements Store {
         throw new IllegalStateException("The distribution was not found. Run this program with './quorate bench'.");
     }
 
-    private WireKind redis() {
+    private WireFactory redis() {
         return places -> new RedisWire(workspace.content(), Wait.NOTHING);
     }
 
-    private Spread any(int portOffset) {
+    private Routing any(int portOffset) {
         return some(IntStream.rangeClosed(1, workers), portOffset);
     }
 
-    private Spread some(IntStream numbers, int portOffset) {
-        return Spread.any(numbers.mapToObj(
+    private Routing some(IntStream numbers, int portOffset) {
+        return Routing.any(numbers.mapToObj(
                         worker -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port + worker + portOffset))
                 .toList());
     }
@@ -168,28 +168,29 @@ public final class QuorateStore implements Store {
      * Returns a generator that connects only to the first {@code count} workers. All generators share the acknowledged
      * writes.
      */
-    public Generator throughFirst(int count) {
-        return generator.asking(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
+    public LoadGenerator throughFirst(int count) {
+        return generator.withRouting(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
     }
 
     /** Returns a generator that verifies this cluster's writes on another cluster. */
-    public Generator through(QuorateStore other) {
-        return generator.asking(other.any(REDIS_OFFSET), redis());
+    public LoadGenerator through(QuorateStore other) {
+        return generator.withRouting(other.any(REDIS_OFFSET), redis());
     }
 
     /** Returns a generator that connects to the workers that currently respond. */
-    public Generator throughLiving() {
+    public LoadGenerator throughLiveWorkers() {
         IntStream living = IntStream.rangeClosed(1, workers)
                 .filter(worker ->
                         Probe.redis(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
-        return generator.asking(some(living, REDIS_OFFSET), redis());
+        return generator.withRouting(some(living, REDIS_OFFSET), redis());
     }
 
     @Override
-    public Generator generator(Subject subject) {
+    public LoadGenerator generator(Subject subject) {
         return switch (subject) {
-            case LEADER -> generator.asking(LeaderMap.spread(controller(), REDIS_OFFSET, workspace.keys()), redis());
-            case HTTP -> generator.asking(any(0), places -> new HttpWire(workspace.content()));
+            case LEADER ->
+                generator.withRouting(LeaderMap.spread(controller(), REDIS_OFFSET, workspace.keys()), redis());
+            case HTTP -> generator.withRouting(any(0), places -> new HttpWire(workspace.content()));
             case QUORATE, PROCESSES, TUNED, ETCD, REDIS -> generator;
         };
     }

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.peers;
 
-import io.quorate.benchmarks.load.Generator;
-import io.quorate.benchmarks.load.Spread;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.wire.RedisWire;
 import io.quorate.benchmarks.wire.Wait;
 import java.lang.module.ModuleDescriptor.Version;
@@ -25,7 +25,7 @@ public final class RedisStore implements Store {
     private final List<ServerProcess> processes = new ArrayList<>();
     private final Program program;
     private final Wait wait;
-    private final Generator generator;
+    private final LoadGenerator generator;
 
     /** Starts the servers and waits until they are ready. */
     public RedisStore(Workspace workspace) {
@@ -38,8 +38,8 @@ public final class RedisStore implements Store {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
         }
         processes.getFirst().await(READY_LIMIT, () -> replicasOnline(port) == REPLICAS);
-        Spread spread = Spread.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        generator = Generator.over(spread, places -> new RedisWire(workspace.content(), wait), workspace.keys());
+        Routing spread = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        generator = LoadGenerator.over(spread, places -> new RedisWire(workspace.content(), wait), workspace.keys());
     }
 
     private static boolean hasWaitAof(Program program) {
@@ -70,7 +70,7 @@ public final class RedisStore implements Store {
     }
 
     @Override
-    public Generator generator(Subject subject) {
+    public LoadGenerator generator(Subject subject) {
         return generator;
     }
 

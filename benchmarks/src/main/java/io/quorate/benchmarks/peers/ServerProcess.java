@@ -32,12 +32,12 @@ final class ServerProcess implements AutoCloseable {
     /**
      * Starts a server.
      *
-     * @param folder an existing working directory, which receives the output as {@code NAME.log}
+     * @param directory an existing working directory, which receives the output as {@code NAME.log}
      */
-    static ServerProcess start(String name, Path folder, List<String> command) {
-        Path log = folder.resolve(name + ".log");
+    static ServerProcess start(String name, Path directory, List<String> command) {
+        Path log = directory.resolve(name + ".log");
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile());

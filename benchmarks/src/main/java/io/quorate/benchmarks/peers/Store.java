@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.peers;
 
-import io.quorate.benchmarks.load.Generator;
+import io.quorate.benchmarks.load.LoadGenerator;
 import java.util.List;
 
 /** A store that the benchmark runs on this machine. */
 public interface Store extends AutoCloseable {
     /** Returns the load generator for a subject. All generators of a store share the acknowledged writes. */
-    Generator generator(Subject subject);
+    LoadGenerator generator(Subject subject);
 
     List<ProcessHandle> processes();
 

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.peers;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.load.Span;
+import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.FirstMinute;
 import java.time.Duration;
@@ -76,7 +76,8 @@ public final class Stores implements AutoCloseable {
 
     private static FirstMinute firstMinute(StoreKind kind, QuorateStore cluster, int slices) {
         List<Double> perSecond = IntStream.range(0, slices)
-                .mapToObj(slice -> cluster.generator(kind.subject()).run(FirstMinute.LOAD, SLICE, Span.UNHEARD))
+                .mapToObj(slice ->
+                        cluster.generator(kind.subject()).run(FirstMinute.LOAD, SLICE, MeasurementListener.NONE))
                 .map(LoadResult::perSecond)
                 .toList();
         return new FirstMinute(kind, cluster.startTime().toMillis() / 1e3, perSecond);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Thread-safe, except for the ports.
  */
 public final class Workspace implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final Content content;
     private final int keys;
     private final Ports ports = new Ports();
@@ -24,18 +24,18 @@ public final class Workspace implements AutoCloseable {
     private boolean ended;
 
     /**
-     * @param folder the directory for data and logs, on a real disk; deleted on close
+     * @param directory the directory for data and logs, on a real disk; deleted on close
      * @param keys the number of keys to fill each store with
      */
-    public Workspace(Path folder, Content content, int keys) {
-        this.folder = folder;
+    public Workspace(Path directory, Content content, int keys) {
+        this.directory = directory;
         this.content = content;
         this.keys = keys;
         Runtime.getRuntime().addShutdownHook(onInterrupt);
     }
 
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     public Content content() {
@@ -56,7 +56,7 @@ public final class Workspace implements AutoCloseable {
             throw new IllegalStateException("Interrupted.");
         }
         try {
-            Path own = Files.createDirectory(folder.resolve(started.size() + "-" + name));
+            Path own = Files.createDirectory(directory.resolve(started.size() + "-" + name));
             ServerProcess process = ServerProcess.start(name, own, command);
             started.add(process);
             return process;
@@ -72,7 +72,7 @@ public final class Workspace implements AutoCloseable {
         }
         ended = true;
         started.forEach(ServerProcess::close);
-        try (Stream<Path> found = Files.walk(folder)) {
+        try (Stream<Path> found = Files.walk(directory)) {
             for (Path file : found.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }

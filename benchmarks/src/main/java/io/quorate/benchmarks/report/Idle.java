@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
  * @param seconds the duration of the measurement
  * @param parts the CPU use of each process
  */
-public record Idle(int workers, double quietSeconds, double seconds, List<Part> parts) {
+public record Idle(int workers, double quietSeconds, double seconds, List<ProcessUsage> parts) {
     /**
      * The CPU use of one process.
      *
      * @param isServer true for a controller or worker, false for the supervisor
      */
-    public record Part(String name, boolean isServer, double percentOfCore) {}
+    public record ProcessUsage(String name, boolean isServer, double percentOfCore) {}
 
     public Idle {
         parts = List.copyOf(parts);
@@ -27,8 +27,8 @@ public record Idle(int workers, double quietSeconds, double seconds, List<Part> 
     /** Returns the CPU use of all controllers and workers, in percent of one core. */
     public double percent() {
         return parts.stream()
-                .filter(Part::isServer)
-                .mapToDouble(Part::percentOfCore)
+                .filter(ProcessUsage::isServer)
+                .mapToDouble(ProcessUsage::percentOfCore)
                 .sum();
     }
 

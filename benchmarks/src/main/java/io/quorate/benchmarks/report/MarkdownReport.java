@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 public final class MarkdownReport {
     private static final double MEBI = 1 << 20;
 
-    private final RunFacts facts;
+    private final RunDescription facts;
     private final List<Measurement> measurements;
     private final List<FirstMinute> firstMinutes;
     private final List<CommandLineCost> commands;
 
     public MarkdownReport(
-            RunFacts facts,
+            RunDescription facts,
             List<Measurement> measurements,
             List<FirstMinute> firstMinutes,
             List<CommandLineCost> commands) {
@@ -54,10 +54,11 @@ public final class MarkdownReport {
     private String ratios() {
         return table(
                 "| Workload | Metric | Subject | Compared with | Ratio | Range |",
-                Claim.ALL.stream().flatMap(each -> each.ratio(measurements).map(ratio -> row(each, ratio)).stream()));
+                Comparison.ALL.stream()
+                        .flatMap(each -> each.ratio(measurements).map(ratio -> row(each, ratio)).stream()));
     }
 
-    private static String row(Claim comparison, Summary ratio) {
+    private static String row(Comparison comparison, Summary ratio) {
         return "| `%s` | %s | %s | %s | %s | %s |%n"
                 .formatted(
                         comparison.ours().load(),

@@ -38,19 +38,19 @@ public final class EtcdWire implements Wire {
     private long windowBytes = INITIAL_WINDOW;
     private long takenBytes;
 
-    /** @param places a power of two; the numbers of requests in flight are distinct modulo this value */
-    public EtcdWire(Content content, int places) {
+    /** @param slots a power of two; the numbers of requests in flight are distinct modulo this value */
+    public EtcdWire(Content content, int slots) {
         if (content.valueBytes() > MAX_VALUE_BYTES) {
             throw new IllegalStateException("Values for etcd are limited to " + MAX_VALUE_BYTES + " bytes.");
         }
         this.content = content;
-        this.receivedBytes = new int[places];
-        this.reads = new boolean[places];
-        this.stamps = new long[places];
+        this.receivedBytes = new int[slots];
+        this.reads = new boolean[slots];
+        this.stamps = new long[slots];
     }
 
     @Override
-    public void greet(ByteBuffer out) {
+    public void writePreface(ByteBuffer out) {
         out.put(PREFACE);
         frame(out, 6, SETTINGS, 0, 0);
         out.putShort(INITIAL_WINDOW_SIZE).putInt(OWN_WINDOW);
@@ -69,7 +69,7 @@ public final class EtcdWire implements Wire {
     }
 
     @Override
-    public int answerBytes(int keys) {
+    public int responseBytes(int keys) {
         return FRAME_HEADER_BYTES + MAX_FRAME_BYTES;
     }
 
@@ -159,7 +159,7 @@ public final class EtcdWire implements Wire {
     }
 
     @Override
-    public void read(ByteBuffer in, ByteBuffer out, AnswerListener answers) {
+    public void read(ByteBuffer in, ByteBuffer out, ResponseListener responses) {
         while (in.remaining() >= FRAME_HEADER_BYTES) {
             int begin = in.position();
             int length = in.getInt(begin) >>> 8;
@@ -167,12 +167,12 @@ public final class EtcdWire implements Wire {
             if (end > in.limit()) {
                 return;
             }
-            frame(in, begin, end, out, answers);
+            frame(in, begin, end, out, responses);
             in.position(end);
         }
     }
 
-    private void frame(ByteBuffer in, int begin, int end, ByteBuffer out, AnswerListener answers) {
+    private void frame(ByteBuffer in, int begin, int end, ByteBuffer out, ResponseListener responses) {
         int flags = in.get(begin + 4);
         int stream = in.getInt(begin + 5);
         int number = stream >>> 1;
@@ -181,10 +181,10 @@ public final class EtcdWire implements Wire {
             case DATA -> data(in, payload, end, place(number), out);
             case HEADERS -> {
                 if ((flags & END_STREAM) != 0) {
-                    ended(number, answers);
+                    ended(number, responses);
                 }
             }
-            case RESET -> answers.refused(number, "etcd reset the stream");
+            case RESET -> responses.failed(number, "etcd reset the stream");
             case SETTINGS -> acknowledge(in, payload, payload, flags, SETTINGS, out);
             case PING -> acknowledge(in, payload, end, flags, PING, out);
             case WINDOW_UPDATE -> windowBytes += stream == 0 ? in.getInt(payload) : 0;
@@ -207,7 +207,7 @@ public final class EtcdWire implements Wire {
         receivedBytes[place] += end - begin;
         int message = begin + Math.max(0, PREFIX_BYTES - before);
         if (reads[place] && before <= PREFIX_BYTES && message < end) {
-            stamps[place] = RangeAnswer.stamp(in, message, end);
+            stamps[place] = RangeResponse.stamp(in, message, end);
         }
         takenBytes += end - begin;
         if (takenBytes > OWN_WINDOW / 2) {
@@ -218,14 +218,14 @@ public final class EtcdWire implements Wire {
     }
 
     /** An error response has no message, only a status in the trailers. */
-    private void ended(long number, AnswerListener answers) {
+    private void ended(long number, ResponseListener responses) {
         int place = place(number);
         if (receivedBytes[place] < PREFIX_BYTES) {
-            answers.refused(number, "etcd rejected the request");
-        } else if (stamps[place] == RangeAnswer.NO_KEY) {
-            answers.missing(number);
+            responses.failed(number, "etcd rejected the request");
+        } else if (stamps[place] == RangeResponse.NO_KEY) {
+            responses.missing(number);
         } else {
-            answers.done(number, stamps[place]);
+            responses.done(number, stamps[place]);
         }
     }
 }

@@ -35,7 +35,7 @@ public final class HttpWire implements Wire {
     }
 
     @Override
-    public int answerBytes(int keys) {
+    public int responseBytes(int keys) {
         return keys * (content.valueBytes() + OVERHEAD_BYTES);
     }
 
@@ -63,31 +63,31 @@ public final class HttpWire implements Wire {
     }
 
     @Override
-    public void read(ByteBuffer in, ByteBuffer out, AnswerListener answers) {
+    public void read(ByteBuffer in, ByteBuffer out, ResponseListener responses) {
         while (in.hasRemaining()) {
             int begin = in.position();
             int body = bodyOf(in, begin);
             if (body < 0 || body + bodyBytes > in.limit()) {
                 return;
             }
-            answer(in, begin, body, answers);
+            answer(in, begin, body, responses);
             in.position(body + bodyBytes);
         }
     }
 
-    private void answer(ByteBuffer in, int begin, int body, AnswerListener answers) {
+    private void answer(ByteBuffer in, int begin, int body, ResponseListener responses) {
         int status = (in.get(begin + STATUS_AT) - '0') * 100
                 + (in.get(begin + STATUS_AT + 1) - '0') * 10
                 + in.get(begin + STATUS_AT + 2)
                 - '0';
         if (status / 100 == 2) {
-            answers.done(answered++, Content.stampAt(in, body, bodyBytes));
+            responses.done(answered++, Content.stampAt(in, body, bodyBytes));
         } else if (status == NOT_FOUND) {
-            answers.missing(answered++);
+            responses.missing(answered++);
         } else {
             byte[] said = new byte[bodyBytes];
             in.get(body, said);
-            answers.refused(answered++, status + " " + new String(said, StandardCharsets.UTF_8));
+            responses.failed(answered++, status + " " + new String(said, StandardCharsets.UTF_8));
         }
     }
 

@@ -35,7 +35,7 @@ public final class RedisWire implements Wire {
     }
 
     @Override
-    public int answerBytes(int keys) {
+    public int responseBytes(int keys) {
         return keys * (content.valueBytes() + OVERHEAD_BYTES);
     }
 
@@ -62,7 +62,7 @@ public final class RedisWire implements Wire {
     }
 
     @Override
-    public void read(ByteBuffer in, ByteBuffer out, AnswerListener answers) {
+    public void read(ByteBuffer in, ByteBuffer out, ResponseListener responses) {
         while (in.hasRemaining()) {
             int begin = in.position();
             int lineEnd = lineEnd(in, begin);
@@ -77,28 +77,28 @@ public final class RedisWire implements Wire {
                 if (end > in.limit()) {
                     return;
                 }
-                value(in, lineEnd, length, answers);
+                value(in, lineEnd, length, responses);
             } else {
-                line(in, begin, lineEnd, answers);
+                line(in, begin, lineEnd, responses);
             }
             in.position(end);
         }
     }
 
-    private void value(ByteBuffer in, int begin, int length, AnswerListener answers) {
+    private void value(ByteBuffer in, int begin, int length, ResponseListener responses) {
         if (length < 0) {
-            answers.missing(answered++);
+            responses.missing(answered++);
         } else {
-            answers.done(answered++, Content.stampAt(in, begin, length));
+            responses.done(answered++, Content.stampAt(in, begin, length));
         }
     }
 
-    private void line(ByteBuffer in, int begin, int end, AnswerListener answers) {
+    private void line(ByteBuffer in, int begin, int end, ResponseListener responses) {
         if (in.get(begin) == '-') {
-            refused(text(in, begin, end), answers);
+            refused(text(in, begin, end), responses);
         } else if (++lines == wait.answerLines()) {
             lines = 0;
-            answers.done(answered++, Content.NO_STAMP);
+            responses.done(answered++, Content.NO_STAMP);
         }
     }
 
@@ -106,11 +106,11 @@ public final class RedisWire implements Wire {
      * With a wait command, a rejected {@code SET} has a second reply that would be attributed to the next request, so
      * the run is aborted.
      */
-    private void refused(String why, AnswerListener answers) {
+    private void refused(String why, ResponseListener responses) {
         if (wait != Wait.NOTHING) {
             throw new IllegalStateException("Redis returned an error: " + why);
         }
-        answers.refused(answered++, why);
+        responses.failed(answered++, why);
     }
 
     private static String text(ByteBuffer in, int begin, int end) {

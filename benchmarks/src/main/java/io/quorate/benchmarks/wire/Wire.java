@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
  */
 public interface Wire {
     /** Writes the connection preface, if any. */
-    default void greet(ByteBuffer out) {}
+    default void writePreface(ByteBuffer out) {}
 
     /** Whether flow control allows another request. */
     default boolean isOpen() {
@@ -18,7 +18,7 @@ public interface Wire {
     int requestBytes();
 
     /** Returns the maximum number of bytes that {@link #read} needs buffered for a response with this many keys. */
-    int answerBytes(int keys);
+    int responseBytes(int keys);
 
     /** Writes a read request. */
     void get(ByteBuffer out, int key);
@@ -34,5 +34,5 @@ public interface Wire {
      *
      * @param out receives protocol control frames, which are small
      */
-    void read(ByteBuffer in, ByteBuffer out, AnswerListener answers);
+    void read(ByteBuffer in, ByteBuffer out, ResponseListener responses);
 }

@@ -17,12 +17,12 @@ class LeaderMapTest {
 
     @Test
     void eachKeyGoesToTheLeaderOfItsPartition() {
-        Spread spread = LeaderMap.of(new JsonMapper().readTree(MAP), -1_000, 100);
+        Routing spread = LeaderMap.of(new JsonMapper().readTree(MAP), -1_000, 100);
         assertThat(spread.groups())
                 .extracting(group -> group.address().toString())
                 .containsExactly("/127.0.0.1:7001", "/127.0.0.1:7002");
         assertThat(spread.groups())
-                .flatExtracting(Spread.Group::keys)
+                .flatExtracting(Routing.Group::keys)
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, 100).boxed().toList());
         assertThat(spread.group(0).keys()).hasSizeBetween(30, 70);

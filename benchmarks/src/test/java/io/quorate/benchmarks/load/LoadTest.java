@@ -11,10 +11,10 @@ class LoadTest {
     @Test
     void parseAndToStringRoundTrip() {
         assertThat(Load.parse("put:64x16"))
-                .isEqualTo(new Load(Kind.PUT, 64, 16))
+                .isEqualTo(new Load(WorkloadType.PUT, 64, 16))
                 .hasToString("put:64x16");
         assertThat(Load.parse("ycsb-a:8"))
-                .isEqualTo(new Load(Kind.YCSB_A, 8, 1))
+                .isEqualTo(new Load(WorkloadType.YCSB_A, 8, 1))
                 .hasToString("ycsb-a:8");
     }
 

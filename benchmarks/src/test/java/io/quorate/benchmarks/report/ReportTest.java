@@ -32,8 +32,8 @@ class ReportTest {
     }
 
     @Test
-    void textOutsideTheGeneratedRegionIsPreserved(@TempDir Path folder) throws IOException {
-        Path page = folder.resolve("speed.md");
+    void textOutsideTheGeneratedRegionIsPreserved(@TempDir Path directory) throws IOException {
+        Path page = directory.resolve("speed.md");
         Files.writeString(page, "# Speed\n\n" + ReportFile.BEGIN + "\nold\n" + ReportFile.END + "\n\nThe end.\n");
         new ReportFile(page).write(report);
         assertThat(page)

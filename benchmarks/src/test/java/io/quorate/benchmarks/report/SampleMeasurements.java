@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Made-up measurements. */
 final class SampleMeasurements {
-    static final RunFacts FACTS = new RunFacts(
+    static final RunDescription FACTS = new RunDescription(
             LocalDate.of(2026, 1, 2), "a machine", List.of("etcd 1.2.3"), "./quorate bench peers", 3, 10, 100_000, 100);
 
     private SampleMeasurements() {}

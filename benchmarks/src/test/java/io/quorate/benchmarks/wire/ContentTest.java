@@ -12,7 +12,7 @@ class ContentTest {
     void aKeyHasItsNumber() {
         ByteBuffer out = ByteBuffer.allocate(Content.KEY_BYTES);
         Content.key(out, 1_234_567_890);
-        assertThat(PiecedAnswers.text(out)).isEqualTo("key-001234567890");
+        assertThat(FragmentedResponses.text(out)).isEqualTo("key-001234567890");
     }
 
     @Test

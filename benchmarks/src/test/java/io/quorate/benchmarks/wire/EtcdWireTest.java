@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Timeout;
 class EtcdWireTest {
     private static final String HEADER = "0a02080a";
     private final EtcdWire wire = new EtcdWire(new Content(16), 4);
-    private final Heard heard = new Heard();
+    private final RecordingListener received = new RecordingListener();
 
     @Test
     void headersAreSentAsLiteralsOnceAndThenAsIndexes() {
         ByteBuffer first = ByteBuffer.allocate(1_000);
         wire.get(first, 7);
-        assertThat(PiecedAnswers.text(first))
+        assertThat(FragmentedResponses.text(first))
                 .contains("/etcdserverpb.KV/Range", "application/grpc", "te", "trailers", "key-000000000007");
         ByteBuffer second = ByteBuffer.allocate(1_000);
         wire.get(second, 7);
         // A 6-byte HEADERS frame on stream 3: method, scheme, and table indexes 65, 64, 63 and 62.
-        assertThat(HexFormat.of().formatHex(PiecedAnswers.written(second)))
+        assertThat(HexFormat.of().formatHex(FragmentedResponses.written(second)))
                 .startsWith("000006" + "01" + "04" + "00000003" + "8386c1c0bfbe" + "000017" + "00" + "01" + "00000003");
     }
 
@@ -43,38 +43,40 @@ class EtcdWireTest {
                                 + frame(1, 5, 5, "88")
                                 + frame(1, 5, 3, "88")
                                 + frame(1, 5, 1, "88"));
-        for (int pieceBytes : new int[] {1, 7, 1_000}) {
-            heard.answers.clear();
+        for (int chunkBytes : new int[] {1, 7, 1_000}) {
+            received.responses.clear();
             EtcdWire fresh = new EtcdWire(new Content(16), 4);
             askOn(fresh, 3);
-            PiecedAnswers.read(fresh, sent, pieceBytes, heard);
-            assertThat(heard.answers).containsExactly("2 missing", "1 has 255", "0 refused: etcd rejected the request");
+            FragmentedResponses.read(fresh, sent, chunkBytes, received);
+            assertThat(received.responses)
+                    .containsExactly("2 missing", "1 has 255", "0 refused: etcd rejected the request");
         }
     }
 
     @Test
     void pingsAndSettingsAreAcknowledged() {
         byte[] sent = HexFormat.of().parseHex(frame(4, 0, 0, "000300000064") + frame(6, 0, 0, "0102030405060708"));
-        byte[] said = PiecedAnswers.read(wire, sent, 5, heard);
+        byte[] said = FragmentedResponses.read(wire, sent, 5, received);
         assertThat(HexFormat.of().formatHex(said)).isEqualTo(frame(4, 1, 0, "") + frame(6, 1, 0, "0102030405060708"));
     }
 
     @Test
     void theFlowControlWindowIsRespected() {
-        int asked = 0;
+        int request = 0;
         ByteBuffer out = ByteBuffer.allocate(100_000);
-        while (wire.isOpen() && asked < 10_000) {
-            wire.put(out.clear(), asked++, 1);
+        while (wire.isOpen() && request < 10_000) {
+            wire.put(out.clear(), request++, 1);
         }
-        assertThat(asked).isBetween(1_000, 2_000);
-        PiecedAnswers.read(wire, HexFormat.of().parseHex(frame(8, 0, 0, "0000ffff")), 99, heard);
+        assertThat(request).isBetween(1_000, 2_000);
+        FragmentedResponses.read(wire, HexFormat.of().parseHex(frame(8, 0, 0, "0000ffff")), 99, received);
         assertThat(wire.isOpen()).isTrue();
     }
 
     @Test
     void goAwayEndsTheRun() {
         byte[] sent = HexFormat.of().parseHex(frame(7, 0, 0, "0000000000000000"));
-        assertThatThrownBy(() -> PiecedAnswers.read(wire, sent, 99, heard)).hasMessageContaining("GOAWAY");
+        assertThatThrownBy(() -> FragmentedResponses.read(wire, sent, 99, received))
+                .hasMessageContaining("GOAWAY");
     }
 
     private void ask(int requests) {

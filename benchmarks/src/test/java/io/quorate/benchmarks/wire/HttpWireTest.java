@@ -18,7 +18,7 @@ class HttpWireTest {
         ByteBuffer out = ByteBuffer.allocate(1_000);
         wire.put(out, 7, 255);
         wire.scan(out, 1_234, 9);
-        assertThat(PiecedAnswers.text(out))
+        assertThat(FragmentedResponses.text(out))
                 .isEqualTo("PUT /kv/key-000000000007 HTTP/1.1\r\nHost: localhost\r\n"
                         + "Content-Type: application/octet-stream\r\nContent-Length: 16\r\n\r\n00000000000000ff"
                         + "GET /kv?values=true&prefix=key-0000000012&limit=9 HTTP/1.1\r\nHost: localhost\r\n\r\n");
@@ -30,10 +30,11 @@ class HttpWireTest {
                 + "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 16\r\nx: y\r\n\r\n00000000000000ff"
                 + "HTTP/1.1 404 Not Found\r\ncontent-length: 4\r\n\r\nnone"
                 + "HTTP/1.1 503 Service Unavailable\r\ncontent-length: 4\r\n\r\nwait";
-        for (int pieceBytes = 1; pieceBytes <= sent.length(); pieceBytes++) {
-            Heard heard = new Heard();
-            PiecedAnswers.read(new HttpWire(CONTENT), sent.getBytes(StandardCharsets.US_ASCII), pieceBytes, heard);
-            assertThat(heard.answers).containsExactly("0 done", "1 has 255", "2 missing", "3 refused: 503 wait");
+        for (int chunkBytes = 1; chunkBytes <= sent.length(); chunkBytes++) {
+            RecordingListener received = new RecordingListener();
+            FragmentedResponses.read(
+                    new HttpWire(CONTENT), sent.getBytes(StandardCharsets.US_ASCII), chunkBytes, received);
+            assertThat(received.responses).containsExactly("0 done", "1 has 255", "2 missing", "3 refused: 503 wait");
         }
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class RedisWireTest {
     private static final Content CONTENT = new Content(16);
-    private final Heard heard = new Heard();
+    private final RecordingListener received = new RecordingListener();
 
     @Test
     void requestsAreCommands() {
@@ -19,7 +19,7 @@ class RedisWireTest {
         RedisWire wire = new RedisWire(CONTENT, Wait.DISKS);
         wire.put(out, 7, 255);
         wire.get(out, 7);
-        assertThat(PiecedAnswers.text(out).replace("\r\n", " "))
+        assertThat(FragmentedResponses.text(out).replace("\r\n", " "))
                 .isEqualTo("*3 $3 SET $16 key-000000000007 $16 00000000000000ff *4 $7 WAITAOF $1 1 $1 1 $1 0"
                         + " *2 $3 GET $16 key-000000000007 ");
     }
@@ -27,10 +27,10 @@ class RedisWireTest {
     @Test
     void repliesAreParsedAtAnyFragmentSize() {
         String sent = "+OK\r\n$16\r\n00000000000000ff\r\n$-1\r\n-TRYAGAIN later\r\n+OK\r\n";
-        for (int pieceBytes = 1; pieceBytes <= sent.length(); pieceBytes++) {
-            heard.answers.clear();
-            read(new RedisWire(CONTENT, Wait.NOTHING), sent, pieceBytes);
-            assertThat(heard.answers)
+        for (int chunkBytes = 1; chunkBytes <= sent.length(); chunkBytes++) {
+            received.responses.clear();
+            read(new RedisWire(CONTENT, Wait.NOTHING), sent, chunkBytes);
+            assertThat(received.responses)
                     .containsExactly("0 done", "1 has 255", "2 missing", "3 refused: -TRYAGAIN later", "4 done");
         }
     }
@@ -40,7 +40,7 @@ class RedisWireTest {
         read(new RedisWire(CONTENT, Wait.REPLICA), "+OK\r\n:1\r\n+OK\r\n", 3);
         read(new RedisWire(CONTENT, Wait.DISKS), "+OK\r\n*2\r\n:1\r\n:1\r\n$-1\r\n+OK\r\n*2\r\n:1\r\n", 3);
 
-        assertThat(heard.answers).containsExactly("0 done", "0 done", "1 missing");
+        assertThat(received.responses).containsExactly("0 done", "0 done", "1 missing");
     }
 
     @Test
@@ -49,7 +49,7 @@ class RedisWireTest {
                 .hasMessage("Redis returned an error: -MISCONF disk");
     }
 
-    private void read(Wire wire, String sent, int pieceBytes) {
-        PiecedAnswers.read(wire, sent.getBytes(StandardCharsets.US_ASCII), pieceBytes, heard);
+    private void read(Wire wire, String sent, int chunkBytes) {
+        FragmentedResponses.read(wire, sent.getBytes(StandardCharsets.US_ASCII), chunkBytes, received);
     }
 }

@@ -76,8 +76,8 @@ final class AdminBootstrap {
             return plan.nodes().stream()
                     .filter(NodePlan::isWorker)
                     .filter(worker -> !(http.get(plan.http(worker), "/keys?limit=1", REQUEST_TIMEOUT)
-                                    instanceof Http.Reply.Response answer
-                            && answer.status() == Problem.UNAUTHENTICATED.httpStatus()))
+                                    instanceof Http.Reply.Response response
+                            && response.status() == Problem.UNAUTHENTICATED.httpStatus()))
                     .map(NodePlan::id)
                     .toList();
         }

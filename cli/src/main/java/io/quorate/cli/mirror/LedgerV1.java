@@ -28,7 +28,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * The mirror's persistent state: the {@link MergeBase} of every key, stored in RocksDB, which provides the checksums.
+ * The mirror's persistent state: the {@link CommonAncestor} of every key, stored in RocksDB, which provides the checksums.
  * Thread-safe.
  *
  * <p>The empty key holds the {@linkplain #header header}. Every other row holds, for the source and then the target,
@@ -112,23 +112,23 @@ public final class LedgerV1 implements AutoCloseable {
         return rollbacks.contains(line(side, rollback));
     }
 
-    MergeBase get(Bytes key) {
+    CommonAncestor get(Bytes key) {
         try {
             byte[] stored = db.get(key.toArray());
-            return stored == null ? MergeBase.NONE : decode(Bytes.wrap(stored));
+            return stored == null ? CommonAncestor.NONE : decode(Bytes.wrap(stored));
         } catch (RocksDBException e) {
             throw storageFailure(e);
         }
     }
 
     /** Writes the rows atomically and durably. */
-    void save(Map<Bytes, MergeBase> bases) {
+    void save(Map<Bytes, CommonAncestor> bases) {
         if (bases.isEmpty()) {
             return;
         }
         try (WriteBatch batch = new WriteBatch()) {
-            for (Map.Entry<Bytes, MergeBase> each : bases.entrySet()) {
-                if (each.getValue().equals(MergeBase.NONE)) {
+            for (Map.Entry<Bytes, CommonAncestor> each : bases.entrySet()) {
+                if (each.getValue().equals(CommonAncestor.NONE)) {
                     batch.delete(each.getKey().toArray());
                 } else {
                     batch.put(each.getKey().toArray(), encode(each.getValue()).toArray());
@@ -165,12 +165,12 @@ public final class LedgerV1 implements AutoCloseable {
         }
     }
 
-    static Bytes encode(MergeBase base) {
+    static Bytes encode(CommonAncestor base) {
         ByteWriter writer = new ByteWriter();
-        for (MergeBase.SideState state : List.of(base.from(), base.to())) {
+        for (CommonAncestor.SideState state : List.of(base.from(), base.to())) {
             writer.nonNegative(state.revision().term());
             writer.nonNegative(state.revision().index());
-            writer.list(state.sent(), MergeBase.MAX_SENT, ByteWriter::fixed64);
+            writer.list(state.sent(), CommonAncestor.MAX_SENT, ByteWriter::fixed64);
         }
         if (base.expiresMillis() != Record.NEVER) {
             // Release 0.2.0 ignores trailing bytes.
@@ -179,16 +179,16 @@ public final class LedgerV1 implements AutoCloseable {
         return writer.toBytes();
     }
 
-    static MergeBase decode(Bytes row) {
+    static CommonAncestor decode(Bytes row) {
         ByteReader reader = new ByteReader(row);
-        return new MergeBase(
+        return new CommonAncestor(
                 readSide(reader), readSide(reader), reader.remaining() > 0 ? reader.fixed64() : Record.NEVER);
     }
 
-    private static MergeBase.SideState readSide(ByteReader reader) {
-        return new MergeBase.SideState(
+    private static CommonAncestor.SideState readSide(ByteReader reader) {
+        return new CommonAncestor.SideState(
                 new Revision(reader.nonNegative(), reader.nonNegative()),
-                reader.list(MergeBase.MAX_SENT, Long.BYTES, ByteReader::fixed64));
+                reader.list(CommonAncestor.MAX_SENT, Long.BYTES, ByteReader::fixed64));
     }
 
     private static UncheckedIOException storageFailure(RocksDBException e) {

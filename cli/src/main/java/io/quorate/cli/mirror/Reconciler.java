@@ -32,7 +32,7 @@ final class Reconciler {
     private final boolean bothWays;
     private final LongSupplier clock;
 
-    private record Step(Side target, Site.Copy copy, MergeBase before, long expiresMillis) {}
+    private record Step(Side target, Site.Copy copy, CommonAncestor before, long expiresMillis) {}
 
     Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock) {
         this.clock = clock;
@@ -47,17 +47,18 @@ final class Reconciler {
         List<Optional<Record>> allFrom = from.read(keys);
         List<Optional<Record>> allTo = to.read(keys);
         long aheadMillis = aheadMillis(allFrom, allTo);
-        Map<Bytes, MergeBase> updates = new HashMap<>();
+        Map<Bytes, CommonAncestor> updates = new HashMap<>();
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Bytes key = keys.get(i);
             Optional<Record> atFrom = allFrom.get(i);
             Optional<Record> atTo = allTo.get(i);
-            MergeBase before = ledger.get(key);
+            CommonAncestor before = ledger.get(key);
             requireNoRegression(Side.FROM, before, atFrom);
             requireNoRegression(Side.TO, before, atTo);
-            if (MergeBase.areEqual(atFrom, atTo)) {
-                MergeBase equal = MergeBase.of(MergeBase.revisionOf(atFrom), MergeBase.revisionOf(atTo));
+            if (CommonAncestor.areEqual(atFrom, atTo)) {
+                CommonAncestor equal =
+                        CommonAncestor.of(CommonAncestor.revisionOf(atFrom), CommonAncestor.revisionOf(atTo));
                 if (!equal.expiring(before.expiresMillis()).equals(before)) {
                     updates.put(key, equal.expiring(expiry(atFrom, aheadMillis)));
                 }
@@ -65,20 +66,20 @@ final class Reconciler {
             }
             if (bothWays && (atFrom.isEmpty() || atTo.isEmpty()) && isDue(before.expiresMillis())) {
                 // The missing version may have expired early because of clock skew, which must not delete the other.
-                before = MergeBase.NONE;
+                before = CommonAncestor.NONE;
                 if (isDue(expiry(atFrom.or(() -> atTo), aheadMillis))) {
                     updates.put(key, before);
                     continue;
                 }
             }
-            if (bothWays || atFrom.isPresent() || !before.equals(MergeBase.NONE)) {
+            if (bothWays || atFrom.isPresent() || !before.equals(CommonAncestor.NONE)) {
                 Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
                 Optional<Record> version = target.pick(atTo, atFrom);
                 Optional<Record> replaced = target.pick(atFrom, atTo);
                 updates.put(key, before.sending(target, version, replaced));
                 steps.add(new Step(
                         target,
-                        new Site.Copy(key, version, MergeBase.revisionOf(replaced)),
+                        new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)),
                         before,
                         expiry(version, aheadMillis)));
             }
@@ -127,7 +128,8 @@ final class Reconciler {
     }
 
     /** A cluster that was restarted from stale disks reports no rollback, but its revisions decrease. */
-    private void requireNoRegression(Side side, MergeBase base, Optional<Record> now) throws RequestFailedException {
+    private void requireNoRegression(Side side, CommonAncestor base, Optional<Record> now)
+            throws RequestFailedException {
         Revision copied = side.pick(base.from(), base.to()).revision();
         if (isSource(side) && now.isPresent() && now.get().revision().compareTo(copied) < 0) {
             requireNoRollback(side);
@@ -158,14 +160,14 @@ final class Reconciler {
         Iterator<Optional<Revision>> written = target.pick(from, to)
                 .write(steps.stream().map(Step::copy).toList())
                 .iterator();
-        Map<Bytes, MergeBase> base = new HashMap<>();
+        Map<Bytes, CommonAncestor> base = new HashMap<>();
         List<Bytes> conflicts = new ArrayList<>();
         for (Step step : steps) {
-            Revision source = MergeBase.revisionOf(step.copy().version());
+            Revision source = CommonAncestor.revisionOf(step.copy().version());
             Optional<Revision> copy = written.next();
             base.put(
                     step.copy().key(),
-                    copy.map(now -> target.pick(MergeBase.of(now, source), MergeBase.of(source, now))
+                    copy.map(now -> target.pick(CommonAncestor.of(now, source), CommonAncestor.of(source, now))
                                     .expiring(step.expiresMillis()))
                             .orElse(step.before()));
             if (copy.isEmpty()) {

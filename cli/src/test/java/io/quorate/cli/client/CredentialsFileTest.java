@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CredentialsFileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path file(String content, String permissions) throws IOException {
-        Path file = folder.resolve("credentials");
+        Path file = directory.resolve("credentials");
         Files.writeString(file, content);
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
@@ -71,7 +71,7 @@ class CredentialsFileTest {
 
     @Test
     void aMissingFileIsRejected() {
-        assertThatThrownBy(() -> CredentialsFile.read(folder.resolve("none")))
+        assertThatThrownBy(() -> CredentialsFile.read(directory.resolve("none")))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("cannot be read (NoSuchFileException). Specify a file with");
     }

@@ -38,7 +38,7 @@ class ReconcilerTest {
     private static final long MINUTE = 60_000;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Memory from = new Memory();
     private final Memory to = new Memory();
@@ -71,7 +71,7 @@ class ReconcilerTest {
             records.remove(key);
             value.ifPresent(
                     given -> records.put(key, new Record(given, new Revision(1, clock), clock, expiresMillis, "")));
-            return MergeBase.revisionOf(at(key));
+            return CommonAncestor.revisionOf(at(key));
         }
 
         @Override
@@ -84,7 +84,7 @@ class ReconcilerTest {
             beforeWrite.run();
             var revisions = copies.stream()
                     .map(copy -> Optional.of(copy.key())
-                            .filter(key -> !losesRequests && copy.expected().equals(MergeBase.revisionOf(at(key))))
+                            .filter(key -> !losesRequests && copy.expected().equals(CommonAncestor.revisionOf(at(key))))
                             .map(key -> store(
                                     key,
                                     copy.version().map(Record::value),
@@ -109,7 +109,7 @@ class ReconcilerTest {
 
     @BeforeEach
     void open() throws CommandFailedException {
-        ledger = LedgerV1.open(folder, "a b", List.of(), List.of());
+        ledger = LedgerV1.open(directory, "a b", List.of(), List.of());
     }
 
     @AfterEach
@@ -251,15 +251,15 @@ class ReconcilerTest {
     @Test
     void aLedgerOfOtherClustersIsRejected() {
         ledger.close();
-        assertThatThrownBy(() -> LedgerV1.open(folder, "a c", List.of(), List.of()))
+        assertThatThrownBy(() -> LedgerV1.open(directory, "a c", List.of(), List.of()))
                 .hasMessageContaining("--state");
     }
 
     @Test
     void theRowFormatIsStable() {
-        MergeBase row = new MergeBase(
-                new MergeBase.SideState(new Revision(1, 2), List.of()),
-                new MergeBase.SideState(new Revision(3, 300), List.of(-1L)),
+        CommonAncestor row = new CommonAncestor(
+                new CommonAncestor.SideState(new Revision(1, 2), List.of()),
+                new CommonAncestor.SideState(new Revision(3, 300), List.of(-1L)),
                 Record.NEVER);
         Bytes golden = Bytes.wrap(HexFormat.of().parseHex("01020003ac0201ffffffffffffffff"));
         assertThat(LedgerV1.encode(row)).isEqualTo(golden);
@@ -296,7 +296,7 @@ class ReconcilerTest {
         reconcile(bothWays);
         side.pick(from, to).records.clear();
         side.pick(from, to).rollbacks = List.of("salvaged at noon");
-        reopen(folder);
+        reopen(directory);
 
         assertThatThrownBy(() -> reconcile(bothWays)).hasMessageContainingAll("was salvaged at noon", "--state");
         assertThat(side.pick(to, from).text(KEY)).isEqualTo("a");
@@ -322,10 +322,10 @@ class ReconcilerTest {
     @Test
     void aSourceOnStaleDisksDoesNotOverwriteNewerValues() throws RequestFailedException {
         from.set(KEY, "earlier");
-        Map<Bytes, Record> oldFolders = Map.copyOf(from.records);
+        Map<Bytes, Record> oldDirectorys = Map.copyOf(from.records);
         from.set(KEY, "later");
         reconcile(false);
-        from.records.putAll(oldFolders);
+        from.records.putAll(oldDirectorys);
 
         assertThatThrownBy(() -> reconcile(false)).hasMessageContaining("at revision 1-1 that was at 1-2");
         assertThat(to.text(KEY)).isEqualTo("later");

@@ -40,12 +40,12 @@ class ExporterTest {
     private final FakeCluster cluster = new FakeCluster();
 
     private Path file;
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void fill() {
         file = root.resolve("all.ndjson");
-        folder = root.resolve("all");
+        directory = root.resolve("all");
         cluster.put(Bytes.utf8("a"), "{\"value\":\"text\"}");
         cluster.put(Bytes.utf8("b\n\"é"), "{\"value\":\"{}\",\"contentType\":\"application/json\"}");
         cluster.put(Bytes.utf8("c"), "{\"value\":\"\",\"expiresMillis\":1700000060000}");
@@ -64,7 +64,7 @@ class ExporterTest {
 
     private Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(directory)) {
             for (Path each : all.toList()) {
                 files.put(String.valueOf(each.getFileName()), Files.readString(each));
             }
@@ -102,9 +102,9 @@ class ExporterTest {
 
     @Test
     void aDirectoryHasOneFilePerKey() throws Exception {
-        Files.createDirectory(folder);
+        Files.createDirectory(directory);
 
-        assertThat(export(new DirectoryTarget(folder), "", false)).isEqualTo(5);
+        assertThat(export(new DirectoryTarget(directory), "", false)).isEqualTo(5);
         assertThat(files()).isEqualTo(expectedFiles());
         assertThat(names()).containsExactly("all");
     }
@@ -164,19 +164,19 @@ class ExporterTest {
         for (int page = 0; page < 3; page++) {
             cluster.failsAt = page;
             assertThatExceptionOfType(RequestFailedException.class)
-                    .isThrownBy(() -> export(new DirectoryTarget(folder), "", false));
+                    .isThrownBy(() -> export(new DirectoryTarget(directory), "", false));
             assertThat(names()).containsExactly("all.export-progress", "all.part");
 
             cluster.failsAt = -1;
             cluster.pages = 0;
-            assertThat(export(new DirectoryTarget(folder), "", true)).isEqualTo(5);
+            assertThat(export(new DirectoryTarget(directory), "", true)).isEqualTo(5);
             assertThat(cluster.pages).isEqualTo(3 - page);
             assertThat(files()).isEqualTo(expectedFiles());
             assertThat(names()).containsExactly("all");
             for (String name : files().keySet()) {
-                Files.delete(folder.resolve(name));
+                Files.delete(directory.resolve(name));
             }
-            Files.delete(folder);
+            Files.delete(directory);
         }
     }
 
@@ -230,10 +230,10 @@ class ExporterTest {
         refused(() -> new DirectoryTarget(root.getRoot()), "is");
         Files.writeString(root.resolve("all.ndjson.part"), "mine");
         refused(() -> export(new JsonLinesTarget(file), "", false), "does not belong to an export");
-        Files.createDirectory(folder);
-        Files.writeString(folder.resolve("mine"), "mine");
-        refused(() -> new DirectoryTarget(folder), "already exists");
-        assertThat(folder.resolve("mine")).hasContent("mine");
+        Files.createDirectory(directory);
+        Files.writeString(directory.resolve("mine"), "mine");
+        refused(() -> new DirectoryTarget(directory), "already exists");
+        assertThat(directory.resolve("mine")).hasContent("mine");
         assertThat(root.resolve("all.ndjson.part")).hasContent("mine");
     }
 
@@ -254,9 +254,9 @@ class ExporterTest {
         assertThat(export(new JsonLinesTarget(file), "", false)).isEqualTo(5);
     }
 
-    private static void refused(org.assertj.core.api.ThrowableAssert.ThrowingCallable asked, String why) {
+    private static void refused(org.assertj.core.api.ThrowableAssert.ThrowingCallable request, String why) {
         assertThatExceptionOfType(InvalidTransferException.class)
-                .isThrownBy(asked)
+                .isThrownBy(request)
                 .withMessageContaining(why);
     }
 }

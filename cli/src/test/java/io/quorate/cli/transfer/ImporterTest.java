@@ -92,13 +92,14 @@ class ImporterTest {
         cluster.put(Bytes.utf8("k".repeat(300)), "{\"valueBase64\":\"/wA=\",\"contentType\":\"image/png\"}");
         cluster.put(Bytes.wrap(new byte[] {-1, 0}), "{\"value\":\"v\"}");
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
-        Path folder = root.resolve("folder");
-        for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(folder))) {
+        Path directory = root.resolve("folder");
+        for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(directory))) {
             new Exporter(keys -> {}).run(cluster.client, "", "", target, false);
             target.close();
         }
 
-        for (ImportInput input : List.of(new ImportInput.File(file, Quotes.AUTO), new ImportInput.Directory(folder))) {
+        for (ImportInput input :
+                List.of(new ImportInput.File(file, Quotes.AUTO), new ImportInput.Directory(directory))) {
             cluster.records.clear();
             ended(
                     read(PLAN, input),
@@ -287,11 +288,11 @@ class ImporterTest {
 
     @Test
     void aRecordInDoubtStaysUnknownAfterLaterRejections() throws Exception {
-        List<String> answers = new ArrayList<>(List.of("unknown"));
+        List<String> responses = new ArrayList<>(List.of("unknown"));
         cluster.items = item -> item.orElseThrow().path("key").stringValue().equals("a")
                 ? item
-                : Optional.of(
-                        result(503, problem("no-quorum", answers.isEmpty() ? "not_applied" : answers.removeLast())));
+                : Optional.of(result(
+                        503, problem("no-quorum", responses.isEmpty() ? "not_applied" : responses.removeLast())));
         Result ending = read(PLAN, line("a"), line("b"), line("c"));
 
         ended(
@@ -352,18 +353,18 @@ class ImporterTest {
     @ParameterizedTest
     @CsvSource({"false, 2, 0", "true, 0, 5"})
     void thePrototypesDataDirectoryIsImported(boolean skips, int exitCode, int written) throws Exception {
-        Path folder = Files.createDirectory(root.resolve("data"));
-        Files.writeString(folder.resolve("mykey"), "{\"value\": \"hello\"}");
-        Files.writeString(folder.resolve("a%2Fb%20c"), "{\"value\": \"h\\u00e9\"}");
-        Files.writeString(folder.resolve(".hidden"), "{\"value\": \"dot\"}");
-        Files.writeString(folder.resolve("pid"), "{\"value\": \"a key of this name\"}");
-        Files.writeString(folder.resolve("n"), "{\"value\": 5}");
-        Files.writeString(folder.resolve("process.json"), "{\"pid\": 1}");
-        Files.writeString(folder.resolve("torn"), "{\"val");
-        Files.createDirectory(folder.resolve(".quorate"));
+        Path directory = Files.createDirectory(root.resolve("data"));
+        Files.writeString(directory.resolve("mykey"), "{\"value\": \"hello\"}");
+        Files.writeString(directory.resolve("a%2Fb%20c"), "{\"value\": \"h\\u00e9\"}");
+        Files.writeString(directory.resolve(".hidden"), "{\"value\": \"dot\"}");
+        Files.writeString(directory.resolve("pid"), "{\"value\": \"a key of this name\"}");
+        Files.writeString(directory.resolve("n"), "{\"value\": 5}");
+        Files.writeString(directory.resolve("process.json"), "{\"pid\": 1}");
+        Files.writeString(directory.resolve("torn"), "{\"val");
+        Files.createDirectory(directory.resolve(".quorate"));
 
         Result ending = read(
-                new ImportOptions("", false, false, false, skips), new ImportInput.Directory(Path.of(folder + "/")));
+                new ImportOptions("", false, false, false, skips), new ImportInput.Directory(Path.of(directory + "/")));
         assertThat(ending.exitCode()).isEqualTo(exitCode);
         assertThat(ending.counts().written()).isEqualTo(written);
         assertThat(cluster.records).hasSize(written);
@@ -377,17 +378,17 @@ class ImporterTest {
 
     @Test
     void aDirectoryImportResumesAfterTheLastWrittenFile() throws Exception {
-        Path folder = Files.createDirectory(root.resolve("in"));
+        Path directory = Files.createDirectory(root.resolve("in"));
         for (int i = 0; i < 300; i++) {
-            Files.writeString(folder.resolve("k%03d".formatted(i)), "{\"value\": \"v\"}");
+            Files.writeString(directory.resolve("k%03d".formatted(i)), "{\"value\": \"v\"}");
         }
-        Files.writeString(folder.resolve("k200"), "");
-        assertThat(read(PLAN, new ImportInput.Directory(folder)).stopped().orElseThrow())
+        Files.writeString(directory.resolve("k200"), "");
+        assertThat(read(PLAN, new ImportInput.Directory(directory)).stopped().orElseThrow())
                 .startsWith("file k200: ");
-        Files.writeString(folder.resolve("k200"), "{\"value\": \"fixed\"}");
+        Files.writeString(directory.resolve("k200"), "{\"value\": \"fixed\"}");
 
         ended(
-                read(RESUME, new ImportInput.Directory(folder)),
+                read(RESUME, new ImportInput.Directory(directory)),
                 ExitCode.OK,
                 "300 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
         assertThat(cluster.batches).containsExactly(128, 128, 44);

@@ -78,9 +78,9 @@ sealed interface ItemState {
         @Override
         public void onResponse(Json item) {
             if (!recorded) {
-                WriteReply<WriteResult> answer = WriteReplies.item(item);
-                recorded = answer instanceof WriteReply.Final<WriteResult>;
-                result = state.onReply(answer);
+                WriteReply<WriteResult> response = WriteReplies.item(item);
+                recorded = response instanceof WriteReply.Final<WriteResult>;
+                result = state.onReply(response);
             }
         }
 

@@ -19,7 +19,7 @@ public final class CaCertificates {
      */
     public static SSLContext trusted(Path file) {
         try {
-            return UnderscoredHostTrustManager.context(PemFile.read(file).trustStore());
+            return UnderscoredHostVerifier.context(PemFile.read(file).trustStore());
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(
                     "The CA certificate " + file + " cannot be read; check the path", unreadable);

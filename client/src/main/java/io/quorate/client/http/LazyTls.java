@@ -48,7 +48,7 @@ final class LazyTls extends SSLContextSpi {
         String name = hosts.nameOf(host, port);
         try {
             SSLContext context =
-                    name.equals(host) || ca.isPresent() ? context() : UnderscoredHostTrustManager.context(null);
+                    name.equals(host) || ca.isPresent() ? context() : UnderscoredHostVerifier.context(null);
             return context.createSSLEngine(name, port);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support TLS", e);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Supports host names with an underscore, which Docker Compose and Swarm generate. Thread-safe.
  *
  * <p>The JDK's HTTP client rejects such names, so it is given the IP address instead. This class records the original
- * name, so that {@link LazyTls} and {@link UnderscoredHostTrustManager} can verify the certificate against it.
+ * name, so that {@link LazyTls} and {@link UnderscoredHostVerifier} can verify the certificate against it.
  */
 public final class UnderscoredHosts {
     private static final Pattern URL = Pattern.compile("^(\\w+://)(?=[A-Za-z0-9.-]*_)([\\w.-]+)(?=[:/]|$)");

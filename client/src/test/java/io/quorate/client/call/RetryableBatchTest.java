@@ -191,9 +191,9 @@ class RetryableBatchTest {
     @Test
     void anAtomicBatchHasOneResult() {
         String body = "{\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2," + ATOMIC_ITEMS;
-        WireReply answer = WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), body);
+        WireReply response = WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), body);
 
-        assertThat(atomic().onReply(answer)).contains(ATOMIC_DONE);
+        assertThat(atomic().onReply(response)).contains(ATOMIC_DONE);
         String failed = problem(Problem.CONDITION_FAILED).replace("}", ",\"item\":1,\"key\":\"k\"}");
         assertThat(atomic().onReply(WorkerReplies.of(412, Map.of("ETag", "\"7-40\""), failed)))
                 .contains(new AtomicResult.ConditionFailed(1, new Revision(7, 40)));

@@ -42,9 +42,9 @@ class RetryableReadTest {
 
     @Test
     void aRawValueHasItsContentTypeRevisionAndTtl() {
-        WireReply answer = found(Map.of("Quorate-Content-Type", "text/plain", "Quorate-TTL", "1500ms"));
+        WireReply response = found(Map.of("Quorate-Content-Type", "text/plain", "Quorate-TTL", "1500ms"));
 
-        assertThat(read.onReply(answer))
+        assertThat(read.onReply(response))
                 .contains(new Found(
                         Value.raw(Bytes.utf8("hello"), "text/plain"),
                         new Revision(7, 41),
@@ -77,9 +77,9 @@ class RetryableReadTest {
 
     @Test
     void aMissingKeyIsNotAFailure() {
-        WireReply answer = WorkerReplies.problem(Problem.KEY_NOT_FOUND, "not_applied", SERVED);
+        WireReply response = WorkerReplies.problem(Problem.KEY_NOT_FOUND, "not_applied", SERVED);
 
-        assertThat(read.onReply(answer)).contains(new Missing(BY_W3));
+        assertThat(read.onReply(response)).contains(new Missing(BY_W3));
     }
 
     @Test

@@ -101,10 +101,10 @@ class RetryableWriteTest {
         Retryable<WriteResult> keyed = (Retryable<WriteResult>)
                 ClientCalls.write(new Command.Add(KEY, 1), "mine").call();
         assertThat(keyed.finalResult()).isInstanceOf(NotApplied.class);
-        Retryable<WriteResult> asked = (Retryable<WriteResult>)
+        Retryable<WriteResult> request = (Retryable<WriteResult>)
                 ClientCalls.write(new Command.Add(KEY, 1), new WriteResult.Unknown("mine", "-"))
                         .call();
-        assertThat(asked.finalResult()).isInstanceOf(WriteResult.Unknown.class);
+        assertThat(request.finalResult()).isInstanceOf(WriteResult.Unknown.class);
     }
 
     @Test

@@ -23,18 +23,18 @@ class CaCertificatesTest {
     private static final String OTHER_BLOCK = "-----BEGIN X509 CRL-----\nMAA=\n-----END X509 CRL-----\n";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aCertificateIsFoundAfterAByteOrderMarkIndentedAndAmongOtherBlocks() throws Exception {
-        Path file = Files.writeString(folder.resolve("ca.crt"), "\uFEFF" + CERTIFICATE.indent(2) + OTHER_BLOCK);
+        Path file = Files.writeString(directory.resolve("ca.crt"), "\uFEFF" + CERTIFICATE.indent(2) + OTHER_BLOCK);
 
         assertThatCode(() -> CaCertificates.trusted(file)).doesNotThrowAnyException();
     }
 
     @Test
     void aFileWithoutACertificateIsRejected() throws Exception {
-        Path file = Files.writeString(folder.resolve("ca.crt"), OTHER_BLOCK);
+        Path file = Files.writeString(directory.resolve("ca.crt"), OTHER_BLOCK);
 
         assertThatThrownBy(() -> CaCertificates.trusted(file))
                 .isInstanceOf(IllegalArgumentException.class)

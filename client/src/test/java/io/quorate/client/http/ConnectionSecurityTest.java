@@ -20,20 +20,20 @@ class ConnectionSecurityTest {
                         .toList());
     }
 
-    private static String asked(ConnectionSecurity trust) {
+    private static String request(ConnectionSecurity trust) {
         return trust.request("http://w1:8001", "/kv/k").build().uri().toString();
     }
 
     @Test
     void credentialsForAnHttpsAddressAreNeverSentInPlaintext() {
-        assertThat(asked(of(SECRET, "HTTPS://c1:8000"))).isEqualTo("https://w1:8001/kv/k");
-        assertThat(asked(of(SECRET, "http://c1:8000", "https://c2:8000"))).isEqualTo("https://w1:8001/kv/k");
+        assertThat(request(of(SECRET, "HTTPS://c1:8000"))).isEqualTo("https://w1:8001/kv/k");
+        assertThat(request(of(SECRET, "http://c1:8000", "https://c2:8000"))).isEqualTo("https://w1:8001/kv/k");
     }
 
     @Test
     void otherwiseTheAddressDeterminesTheScheme() {
-        assertThat(asked(of(SECRET, "http://c1:8000"))).isEqualTo("http://w1:8001/kv/k");
-        assertThat(asked(of(Optional.empty(), "https://c1:8000"))).isEqualTo("http://w1:8001/kv/k");
+        assertThat(request(of(SECRET, "http://c1:8000"))).isEqualTo("http://w1:8001/kv/k");
+        assertThat(request(of(Optional.empty(), "https://c1:8000"))).isEqualTo("http://w1:8001/kv/k");
     }
 
     @Test

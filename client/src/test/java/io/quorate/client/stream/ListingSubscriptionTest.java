@@ -60,7 +60,7 @@ class ListingSubscriptionTest {
         }
     }
 
-    private RecordingSubscriber<ListedKey> told() {
+    private RecordingSubscriber<ListedKey> reported() {
         return new RecordingSubscriber<>(this::oneAtATime);
     }
 
@@ -72,39 +72,39 @@ class ListingSubscriptionTest {
     }
 
     private RecordingSubscriber<ListedKey> subscriber(int pages, Optional<Refusal> failure) {
-        RecordingSubscriber<ListedKey> told = told();
-        start(told, new Pages(pages, failure));
-        return told;
+        RecordingSubscriber<ListedKey> reported = reported();
+        start(reported, new Pages(pages, failure));
+        return reported;
     }
 
-    private void start(RecordingSubscriber<ListedKey> told, Pages pages) {
-        ListingSubscription.start(new PagedListing(ListOptions.of(Bytes.EMPTY), pages::page), told, threads);
+    private void start(RecordingSubscriber<ListedKey> reported, Pages pages) {
+        ListingSubscription.start(new PagedListing(ListOptions.of(Bytes.EMPTY), pages::page), reported, threads);
     }
 
     @Test
     void keysAreEmittedAndPagesFetchedOnlyOnDemand() {
-        RecordingSubscriber<ListedKey> told = subscriber(3, Optional.empty());
-        told.subscription.join();
+        RecordingSubscriber<ListedKey> reported = subscriber(3, Optional.empty());
+        reported.subscription.join();
         assertThat(requests).isEmpty();
 
-        told.request(1);
-        told.request(1);
-        await("two keys").until(() -> told.items.size() == 2);
+        reported.request(1);
+        reported.request(1);
+        await("two keys").until(() -> reported.items.size() == 2);
         assertThat(requests).hasSize(1);
-        told.request(1);
-        await("a third one").until(() -> told.items.size() == 3);
-        assertThat(told.items).containsExactly("k0", "k1", "k2");
+        reported.request(1);
+        await("a third one").until(() -> reported.items.size() == 3);
+        assertThat(reported.items).containsExactly("k0", "k1", "k2");
         assertThat(requests).containsExactly(Optional.empty(), Optional.of("1"));
-        assertThat(told.end).isNotDone();
+        assertThat(reported.end).isNotDone();
     }
 
     @Test
     void completionFollowsTheLastKeyWithoutFurtherDemand() throws Exception {
-        RecordingSubscriber<ListedKey> told = subscriber(2, Optional.empty());
-        told.request(4);
+        RecordingSubscriber<ListedKey> reported = subscriber(2, Optional.empty());
+        reported.request(4);
 
-        assertThat(told.end()).isNull();
-        assertThat(told.items).containsExactly("k0", "k1", "k2", "k3");
+        assertThat(reported.end()).isNull();
+        assertThat(reported.items).containsExactly("k0", "k1", "k2", "k3");
         RecordingSubscriber<ListedKey> nothing = subscriber(0, Optional.empty());
         nothing.request(1);
         assertThat(nothing.end()).isNull();
@@ -113,12 +113,12 @@ class ListingSubscriptionTest {
     @Test
     void signalsAreSerializedUnderConcurrentDemand() throws Exception {
         int keys = 2_000;
-        RecordingSubscriber<ListedKey> told = subscriber(keys / KEYS_OF_PAGE, Optional.empty());
+        RecordingSubscriber<ListedKey> reported = subscriber(keys / KEYS_OF_PAGE, Optional.empty());
         for (int i = 0; i < keys; i++) {
-            threads.execute(() -> told.request(1));
+            threads.execute(() -> reported.request(1));
         }
-        assertThat(told.end()).isNull();
-        assertThat(told.items)
+        assertThat(reported.end()).isNull();
+        assertThat(reported.items)
                 .hasSize(keys)
                 .doesNotHaveDuplicates()
                 .startsWith("k0", "k1")
@@ -127,52 +127,52 @@ class ListingSubscriptionTest {
 
     @Test
     void overflowingDemandIsUnbounded() throws Exception {
-        RecordingSubscriber<ListedKey> told = subscriber(5, Optional.empty());
-        told.request(Long.MAX_VALUE);
-        told.request(Long.MAX_VALUE);
-        assertThat(told.end()).isNull();
-        assertThat(told.items).hasSize(10);
+        RecordingSubscriber<ListedKey> reported = subscriber(5, Optional.empty());
+        reported.request(Long.MAX_VALUE);
+        reported.request(Long.MAX_VALUE);
+        assertThat(reported.end()).isNull();
+        assertThat(reported.items).hasSize(10);
     }
 
     @Test
     void aFailedPageSignalsAnError() throws Exception {
-        RecordingSubscriber<ListedKey> told =
+        RecordingSubscriber<ListedKey> reported =
                 subscriber(1, Optional.of(Refusal.of(Problem.NO_LEADER, "No leader for.")));
-        told.request(Long.MAX_VALUE);
+        reported.request(Long.MAX_VALUE);
 
-        assertThat(told.end()).isInstanceOfSatisfying(ListingEndedException.class, end -> {
+        assertThat(reported.end()).isInstanceOfSatisfying(ListingEndedException.class, end -> {
             assertThat(end.why().is(Problem.NO_LEADER)).isTrue();
             assertThat(end.cursor()).contains("1");
         });
-        assertThat(told.items).hasSize(2);
-        told.request(1);
+        assertThat(reported.items).hasSize(2);
+        reported.request(1);
         assertThat(requests).hasSize(2);
     }
 
     @Test
     void cancellingStopsAllSignals() {
-        RecordingSubscriber<ListedKey> told = new RecordingSubscriber<>(this::oneAtATime) {
+        RecordingSubscriber<ListedKey> reported = new RecordingSubscriber<>(this::oneAtATime) {
             @Override
             public void onNext(ListedKey key) {
                 super.onNext(key);
                 super.subscription.join().cancel();
             }
         };
-        start(told, new Pages(1, Optional.empty()));
-        told.request(1);
-        await("one key").until(() -> told.items.size() == 1);
-        told.request(Long.MAX_VALUE);
-        told.request(0);
+        start(reported, new Pages(1, Optional.empty()));
+        reported.request(1);
+        await("one key").until(() -> reported.items.size() == 1);
+        reported.request(Long.MAX_VALUE);
+        reported.request(0);
 
-        assertThat(told.items).containsExactly("k0");
-        assertThat(told.end).isNotDone();
+        assertThat(reported.items).containsExactly("k0");
+        assertThat(reported.end).isNotDone();
     }
 
     @Test
     void requestingZeroSignalsAnError() throws Exception {
-        RecordingSubscriber<ListedKey> told = subscriber(1, Optional.empty());
-        told.request(0);
-        assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
+        RecordingSubscriber<ListedKey> reported = subscriber(1, Optional.empty());
+        reported.request(0);
+        assertThat(reported.end()).isInstanceOf(IllegalArgumentException.class);
         assertThat(requests).isEmpty();
     }
 
@@ -186,12 +186,12 @@ class ListingSubscriptionTest {
                     .deadline(QuorateClientBuilder.MAX_DEADLINE)
                     .maxAttempts(1_000_000)
                     .build();
-            RecordingSubscriber<ListedKey> told = told();
-            client.async().list(ListOptions.of(Bytes.EMPTY)).subscribe(told);
-            told.request(1);
+            RecordingSubscriber<ListedKey> reported = reported();
+            client.async().list(ListOptions.of(Bytes.EMPTY)).subscribe(reported);
+            reported.request(1);
             await("a request").until(() -> !worker.received().isEmpty());
             client.close();
-            assertThat(told.end()).isInstanceOf(ListingEndedException.class);
+            assertThat(reported.end()).isInstanceOf(ListingEndedException.class);
         }
     }
 }

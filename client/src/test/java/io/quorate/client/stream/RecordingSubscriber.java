@@ -44,8 +44,7 @@ public class RecordingSubscriber<T> implements Flow.Subscriber<T> {
         subscription.join().request(more);
     }
 
-    @Nullable
-    public Throwable end() throws Exception {
+    @Nullable public Throwable end() throws Exception {
         return end.get(10, TimeUnit.SECONDS);
     }
 }

@@ -89,7 +89,7 @@ class ResumingWatchTest {
         return this;
     }
 
-    private ResumingWatchTest answers(StreamTransport.OpenResult... openings) {
+    private ResumingWatchTest responses(StreamTransport.OpenResult... openings) {
         script.addAll(List.of(openings));
         return this;
     }
@@ -200,7 +200,7 @@ class ResumingWatchTest {
     void aStartedWatchRetriesIndefinitely() throws InterruptedException {
         opens(alive(0), CUT);
         for (int i = 0; i < 300; i++) {
-            answers(i % 2 == 0 ? NOT_SENT : not(WorkerReplies.problem(Problem.NO_LEADER)));
+            responses(i % 2 == 0 ? NOT_SENT : not(WorkerReplies.problem(Problem.NO_LEADER)));
         }
         opens(alive(0), deleted(1));
 
@@ -210,7 +210,7 @@ class ResumingWatchTest {
 
     @Test
     void retryAfterIsHonored() throws InterruptedException {
-        answers(not(WorkerReplies.problem(Problem.OVERLOADED, "not_applied", Map.of("Retry-After", "2"))))
+        responses(not(WorkerReplies.problem(Problem.OVERLOADED, "not_applied", Map.of("Retry-After", "2"))))
                 .opens(alive(0));
 
         run().next();
@@ -220,7 +220,7 @@ class ResumingWatchTest {
     @ParameterizedTest
     @EnumSource(names = {"POSITION_GONE", "BAD_REQUEST"})
     void aNonRetryableErrorEndsTheWatch(Problem problem) {
-        answers(not(WorkerReplies.problem(problem)));
+        responses(not(WorkerReplies.problem(problem)));
 
         WatchEndedException end = end(run(WatchOptions.of(PREFIX).from("old")));
         assertThat(end.why()).isEqualTo(WorkerReplies.refusal(problem));
@@ -249,7 +249,7 @@ class ResumingWatchTest {
 
     @Test
     void anUnreachableClusterFailsAfterOneRound() {
-        answers(NOT_SENT);
+        responses(NOT_SENT);
         assertThat(end(run()).why()).isEqualTo(Refusal.unreached("refused"));
         assertThat(workersContacted()).containsExactly("w1", "w2", "w3");
     }
@@ -263,7 +263,7 @@ class ResumingWatchTest {
 
     @Test
     void aWatchThatDoesNotStartByTheDeadlineFails() {
-        answers(not(WorkerReplies.problem(Problem.NO_LEADER)));
+        responses(not(WorkerReplies.problem(Problem.NO_LEADER)));
         ResumingWatch run = run();
         timing.pass(60_000);
 
@@ -302,7 +302,7 @@ class ResumingWatchTest {
 
     @Test
     void aWorkersErrorIsRetainedAfterConnectionFailures() {
-        answers(not(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of())), NOT_SENT);
+        responses(not(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of())), NOT_SENT);
 
         assertThat(end(run()).why().problem()).contains(Problem.NO_LEADER);
     }

@@ -34,13 +34,13 @@ class BackoffTest {
 
     @Test
     void retryAfterIsParsedAsSeconds() {
-        assertThat(Backoff.retryAfterMillis(answer("2"))).isEqualTo(2_000);
-        assertThat(Backoff.retryAfterMillis(answer("soon"))).isZero();
-        assertThat(Backoff.retryAfterMillis(answer("9999999999"))).isZero();
+        assertThat(Backoff.retryAfterMillis(response("2"))).isEqualTo(2_000);
+        assertThat(Backoff.retryAfterMillis(response("soon"))).isZero();
+        assertThat(Backoff.retryAfterMillis(response("9999999999"))).isZero();
         assertThat(Backoff.retryAfterMillis(new WireReply.Lost("gone"))).isZero();
     }
 
-    private static WireReply answer(String retryAfter) {
+    private static WireReply response(String retryAfter) {
         return new WireReply.Response(503, name -> Optional.of(retryAfter), Bytes.EMPTY);
     }
 }

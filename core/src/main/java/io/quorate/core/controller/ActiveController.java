@@ -268,14 +268,14 @@ final class ActiveController {
                 : Optional.of(rules.security() == Security.OFF ? rules.withoutSecrets() : rules);
     }
 
-    void handleReplies(List<DirectiveReply> answers, Now now, Consumer<ControllerEffect> effects) {
-        for (DirectiveReply answer : answers) {
-            if (answer instanceof DirectiveReply.TermTooOld refusal
+    void handleReplies(List<DirectiveReply> responses, Now now, Consumer<ControllerEffect> effects) {
+        for (DirectiveReply response : responses) {
+            if (response instanceof DirectiveReply.TermTooOld refusal
                     && workers.hasCurrentDisk(refusal.from())
                     && isUnknownTerm(refusal.partition(), refusal.term())) {
                 salvage.rollbackDetected(refusal.from().worker(), now, effects);
             }
-            reports.handleReply(answer);
+            reports.handleReply(response);
         }
     }
 

@@ -131,9 +131,9 @@ public final class ControllerCore {
             case LinkChanged changed -> link(changed, now, effects);
             case AdminRequested requested -> submit(requested, now, effects);
             case ControllerInput.Recovered survived -> recoveredMillis = OptionalLong.of(survived.atMillis());
-            case ControllersProbed heard -> {
+            case ControllersProbed received -> {
                 controllers.clear();
-                controllers.putAll(heard.controllers());
+                controllers.putAll(received.controllers());
             }
         }
         active.ifPresent(current -> flush(current, now, effects));
@@ -294,17 +294,17 @@ public final class ControllerCore {
      * Returns why the membership change is not allowed; empty if it is. An unreachable controller that is being removed
      * does not block the feature level, or a controller that was never started could not be removed.
      *
-     * @param heard the release of each controller, including the new one
+     * @param received the release of each controller, including the new one
      */
-    public Optional<String> groupProblem(GroupChange change, Map<String, Software> heard) {
+    public Optional<String> groupProblem(GroupChange change, Map<String, Software> received) {
         if (active.isEmpty() || awaitsSalvage()) {
             return Optional.of(awaitsSalvage() ? AWAITS_SALVAGE : NOT_ACTIVE);
         }
-        Map<String, Software> staying = new TreeMap<>(heard);
+        Map<String, Software> staying = new TreeMap<>(received);
         staying.entrySet()
                 .removeIf(each -> !change.after().contains(each.getKey())
                         && each.getValue().equals(Software.UNKNOWN));
-        return change.problem(state.level(), heard)
+        return change.problem(state.level(), received)
                 .or(() -> active.get().upgrades().blockers(GroupChange.LEVEL, staying, List.of()));
     }
 

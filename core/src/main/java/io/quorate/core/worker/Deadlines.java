@@ -49,8 +49,7 @@ final class Deadlines {
     }
 
     /** The request with the earliest deadline; null if there is none. */
-    @Nullable
-    GatewayRequest first() {
+    @Nullable GatewayRequest first() {
         Slot first = slots.peek();
         while (first != null && first.request == null) {
             slots.remove();

@@ -56,8 +56,8 @@ final class Freshness {
     }
 
     /** Extracts a proof from a leader's reply. An idempotent write proves nothing, as it may be a retry. */
-    void observe(GatewayRequest request, int partition, ClientReply answer) {
-        switch (answer) {
+    void observe(GatewayRequest request, int partition, ClientReply response) {
+        switch (response) {
             case ClientReply.Read(ReadOutcome outcome) ->
                 outcome.answeredBy()
                         .filter(served -> served.consistency() == Consistency.LINEARIZABLE)

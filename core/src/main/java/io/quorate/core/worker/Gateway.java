@@ -292,9 +292,9 @@ final class Gateway {
             return;
         }
         switch (reply) {
-            case ForwardedReply.Replied(long _, ClientReply answer) -> {
-                held(request).ifPresent(partition -> freshness.observe(request, partition, answer));
-                complete(request, request.withLocalTimings(answer, context.now(), context.self.worker()));
+            case ForwardedReply.Replied(long _, ClientReply response) -> {
+                held(request).ifPresent(partition -> freshness.observe(request, partition, response));
+                complete(request, request.withLocalTimings(response, context.now(), context.self.worker()));
             }
             case ForwardedReply.NotLeader _ -> requeue(reply.requestId());
         }
@@ -307,18 +307,18 @@ final class Gateway {
     }
 
     /** Handles the reply of a leader on this worker. */
-    void handleReply(long requestId, ClientReply answer) {
+    void handleReply(long requestId, ClientReply response) {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
-            complete(request, answer);
+            complete(request, response);
         }
     }
 
-    private void complete(GatewayRequest request, ClientReply answer) {
-        switch (answer) {
+    private void complete(GatewayRequest request, ClientReply response) {
+        switch (response) {
             case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
-            case ClientReply.Scanned _, ClientReply.Watched _ -> finish(request, answer);
+            case ClientReply.Scanned _, ClientReply.Watched _ -> finish(request, response);
         }
     }
 
@@ -387,9 +387,9 @@ final class Gateway {
         finish(request, new ClientReply.Written(outcome));
     }
 
-    private void finish(GatewayRequest request, ClientReply answer) {
+    private void finish(GatewayRequest request, ClientReply response) {
         remove(request);
-        context.emit(new Effect.Respond(request.requestId, answer));
+        context.emit(new Effect.Respond(request.requestId, response));
     }
 
     private void remove(GatewayRequest request) {

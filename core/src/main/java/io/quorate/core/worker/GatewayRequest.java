@@ -81,9 +81,9 @@ final class GatewayRequest {
     }
 
     /** Converts the timings in a leader's reply to this worker's clock, assuming symmetric network latency. */
-    ClientReply withLocalTimings(ClientReply answer, Now now, String here) {
-        if (!(answer instanceof ClientReply.Written(Outcome.Applied applied))) {
-            return answer;
+    ClientReply withLocalTimings(ClientReply response, Now now, String here) {
+        if (!(response instanceof ClientReply.Written(Outcome.Applied applied))) {
+            return response;
         }
         return applied.explanation()
                 .<ClientReply>map(explanation -> {
@@ -92,7 +92,7 @@ final class GatewayRequest {
                     long queued = (forwardedNanos - receivedNanos) / NANOS_PER_MICRO;
                     return new ClientReply.Written(applied.with(explanation.takenBy(here, queued + onNetwork / 2)));
                 })
-                .orElse(answer);
+                .orElse(response);
     }
 
     boolean isWatch() {
@@ -143,16 +143,16 @@ final class GatewayRequest {
      * Returns the outcome for the client. Once a session has ended, the leader cannot tell whether an earlier attempt
      * was applied.
      */
-    Outcome finalOutcome(Outcome answer) {
+    Outcome finalOutcome(Outcome response) {
         boolean ended = mayBeInLog
-                && answer instanceof Outcome.NotApplied(Problem problem, String _)
+                && response instanceof Outcome.NotApplied(Problem problem, String _)
                 && problem == Problem.SESSION_ENDED;
         return ended
                 ? new Outcome.Unknown(
                         "the write was forwarded to an earlier leader and its session has since ended:"
                                 + " it may have been applied, and is not applied again",
                         true)
-                : answer;
+                : response;
     }
 
     /** Returns the response for a request that timed out. */

@@ -55,13 +55,13 @@ final class LocalReads {
     }
 
     /** Serves the read locally if possible, and otherwise runs the fallback. */
-    void read(ReadRequest request, Consumer<ReadOutcome> answer, Runnable fallback) {
+    void read(ReadRequest request, Consumer<ReadOutcome> response, Runnable fallback) {
         gateway.partitionOf(request.key())
                 .flatMap(replicas::find)
                 .filter(this::isReadable)
                 .map(this::view)
                 .filter(view -> Freshness.satisfies(request, Positions.revision(view.applied()), view.stalenessNanos()))
-                .ifPresentOrElse(view -> lookUp(request, view, answer, fallback), fallback);
+                .ifPresentOrElse(view -> lookUp(request, view, response, fallback), fallback);
     }
 
     private ReadView view(ReplicaRoles roles) {
@@ -73,14 +73,14 @@ final class LocalReads {
                 gateway.freshness().stalenessNanos(roles.partition, table.applied()));
     }
 
-    private void lookUp(ReadRequest request, ReadView view, Consumer<ReadOutcome> answer, Runnable fallback) {
+    private void lookUp(ReadRequest request, ReadView view, Consumer<ReadOutcome> response, Runnable fallback) {
         Replica replica = view.roles().replica();
         switch (replica.table().lookup(Space.KEYS, request.key())) {
-            case Lookup.Found found -> answer.accept(outcome(request, view, Optional.of(found.record())));
-            case Lookup.Absent _ -> answer.accept(outcome(request, view, Optional.empty()));
+            case Lookup.Found found -> response.accept(outcome(request, view, Optional.of(found.record())));
+            case Lookup.Absent _ -> response.accept(outcome(request, view, Optional.empty()));
             case Lookup.NotInMemory _ -> {
                 if (replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
-                    answer.accept(new ReadOutcome.NotServed(
+                    response.accept(new ReadOutcome.NotServed(
                             Problem.OVERLOADED,
                             "too many reads of partition " + replica.partition + " are waiting for the store"));
                 } else {
@@ -88,7 +88,7 @@ final class LocalReads {
                             .load(
                                     Space.KEYS,
                                     request.key(),
-                                    record -> answer.accept(outcome(request, view, record)),
+                                    record -> response.accept(outcome(request, view, record)),
                                     fallback);
                 }
             }

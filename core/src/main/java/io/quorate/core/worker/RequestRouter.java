@@ -51,11 +51,11 @@ final class RequestRouter implements Responder {
     }
 
     @Override
-    public void respond(Origin origin, ClientReply answer) {
+    public void respond(Origin origin, ClientReply response) {
         switch (origin) {
-            case Origin.Local(long requestId, String _) -> gateway.handleReply(requestId, answer);
+            case Origin.Local(long requestId, String _) -> gateway.handleReply(requestId, response);
             case Origin.Remote(String worker, long requestId, String _) ->
-                context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.Replied(requestId, answer)));
+                context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.Replied(requestId, response)));
         }
     }
 

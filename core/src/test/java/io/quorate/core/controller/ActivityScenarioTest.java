@@ -211,9 +211,9 @@ class ActivityScenarioTest {
         cluster.input(new ControllerInput.ActivityChanged(
                 new MetadataLog.Activity(false, 9, Optional.of("c2")), Optional.of("http://127.0.0.1:8100")));
 
-        HeartbeatResponse answer = cluster.answer(cluster.heartbeat(cluster.worker("w1")));
+        HeartbeatResponse response = cluster.response(cluster.heartbeat(cluster.worker("w1")));
 
-        assertThat(answer).isEqualTo(new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:8100")));
+        assertThat(response).isEqualTo(new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:8100")));
         assertThat(cluster.controller.active()).isFalse();
     }
 

@@ -146,22 +146,23 @@ class DrainScenarioTest {
     void aControllerThatWasNeverStartedIsNamedAndCanBeRemoved() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         Software current = new Software("test", FeatureLevel.CURRENT);
-        SortedMap<String, Software> heard = new TreeMap<>(Map.of("c1", current, "c2", current, "c3", Software.UNKNOWN));
-        cluster.input(new ControllerInput.ControllersProbed(heard));
+        SortedMap<String, Software> received =
+                new TreeMap<>(Map.of("c1", current, "c2", current, "c3", Software.UNKNOWN));
+        cluster.input(new ControllerInput.ControllersProbed(received));
 
         assertThat(List.of(cluster.drain(true, "w2"), cluster.controller.levelProblem(BackupState.LEVEL)))
                 .allSatisfy(why -> assertThat(why.orElseThrow())
                         .contains("controller c3 is not responding", "quorate controller remove c3")
                         .doesNotContain("older release"));
-        GroupChange removal = new GroupChange(heard.keySet(), Set.of("c1", "c2"));
-        assertThat(cluster.controller.groupProblem(removal, heard)).isEmpty();
+        GroupChange removal = new GroupChange(received.keySet(), Set.of("c1", "c2"));
+        assertThat(cluster.controller.groupProblem(removal, received)).isEmpty();
 
         Map<String, Software> oldLeaver = Map.of("c1", current, "c2", current, "c3", Software.FIRST_RELEASE);
         assertThat(cluster.controller.groupProblem(removal, oldLeaver).orElseThrow())
                 .contains("c3 runs an older release");
 
         cluster.worker("w1").software = Software.FIRST_RELEASE;
-        assertThat(cluster.run(400).controller.groupProblem(removal, heard).orElseThrow())
+        assertThat(cluster.run(400).controller.groupProblem(removal, received).orElseThrow())
                 .contains("worker w1 runs an older release, 0.1.0");
     }
 

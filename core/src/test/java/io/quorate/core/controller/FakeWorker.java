@@ -210,18 +210,18 @@ final class FakeWorker {
         if (fence.term() < replica.term) {
             return List.of(new DirectiveReply.TermTooOld(fence.partition(), replica.term, member()));
         }
-        List<DirectiveReply> answers = new ArrayList<>();
+        List<DirectiveReply> responses = new ArrayList<>();
         if (fence.term() > replica.term) {
             if (replica.leading != null) {
-                answers.add(new DirectiveReply.LeaseReleased(fence.partition(), replica.term, member()));
+                responses.add(new DirectiveReply.LeaseReleased(fence.partition(), replica.term, member()));
             }
             replica.term = fence.term();
             replica.leading = null;
             replica.established = false;
             replica.follows = false;
         }
-        answers.add(new DirectiveReply.Fenced(fence.partition(), fence.term(), member(), incarnation, replica.last));
-        return answers;
+        responses.add(new DirectiveReply.Fenced(fence.partition(), fence.term(), member(), incarnation, replica.last));
+        return responses;
     }
 
     private List<DirectiveReply> lead(Replica replica, Directive.Lead lead) {

@@ -25,12 +25,12 @@ class RegistrationScenarioTest {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker worker = cluster.add("w4");
 
-        HeartbeatResponse answer = cluster.answer(cluster.heartbeat(worker));
+        HeartbeatResponse response = cluster.response(cluster.heartbeat(worker));
 
-        assertThat(answer).isInstanceOfSatisfying(Accepted.class, heard -> {
-            assertThat(heard.cluster()).isEqualTo(TestCluster.CLUSTER);
-            assertThat(heard.map()).isPresent();
-            assertThat(heard.sequence()).isEqualTo(1);
+        assertThat(response).isInstanceOfSatisfying(Accepted.class, received -> {
+            assertThat(received.cluster()).isEqualTo(TestCluster.CLUSTER);
+            assertThat(received.map()).isPresent();
+            assertThat(received.sequence()).isEqualTo(1);
         });
         assertThat(cluster.state().worker("w4")).isPresent();
     }
@@ -41,11 +41,11 @@ class RegistrationScenarioTest {
         cluster.logHangs = true;
 
         long requestId = cluster.heartbeat(cluster.add("w4"));
-        assertThat(cluster.answers).doesNotContainKey(requestId);
+        assertThat(cluster.responses).doesNotContainKey(requestId);
 
         cluster.logHangs = false;
         cluster.commitHanging();
-        assertThat(cluster.answer(requestId)).isInstanceOf(Accepted.class);
+        assertThat(cluster.response(requestId)).isInstanceOf(Accepted.class);
     }
 
     @Test
@@ -55,7 +55,7 @@ class RegistrationScenarioTest {
         UUID other = new UUID(5, 5);
         stranger.cluster = Optional.of(other);
 
-        assertThat(cluster.answer(cluster.heartbeat(stranger))).isInstanceOfSatisfying(Rejected.class, refused -> {
+        assertThat(cluster.response(cluster.heartbeat(stranger))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.OTHER_CLUSTER);
             assertThat(refused.detail()).contains(other.toString(), TestCluster.CLUSTER.toString());
         });
@@ -68,7 +68,7 @@ class RegistrationScenarioTest {
         FakeWorker worker = cluster.add("w1");
         worker.cluster = Optional.of(new UUID(5, 5));
 
-        assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
+        assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.OTHER_CLUSTER);
             assertThat(refused.detail()).contains("has created a new cluster");
         });
@@ -79,10 +79,10 @@ class RegistrationScenarioTest {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker second = duplicate(cluster, "w1", new UUID(99, 1));
 
-        assertThat(cluster.answer(cluster.heartbeat(second))).isInstanceOf(NotReady.class);
+        assertThat(cluster.response(cluster.heartbeat(second))).isInstanceOf(NotReady.class);
         cluster.run(400);
 
-        assertThat(cluster.answer(cluster.heartbeat(second))).isInstanceOfSatisfying(Rejected.class, refused -> {
+        assertThat(cluster.response(cluster.heartbeat(second))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.DUPLICATE_ID);
             assertThat(refused.detail())
                     .contains(
@@ -98,10 +98,10 @@ class RegistrationScenarioTest {
         cluster.worker("w1").stop();
 
         cluster.run(3_000);
-        assertThat(cluster.answer(cluster.heartbeat(second))).isInstanceOf(NotReady.class);
+        assertThat(cluster.response(cluster.heartbeat(second))).isInstanceOf(NotReady.class);
         cluster.run(5_000);
 
-        assertThat(cluster.answer(cluster.heartbeat(second))).isInstanceOf(Accepted.class);
+        assertThat(cluster.response(cluster.heartbeat(second))).isInstanceOf(Accepted.class);
         assertThat(cluster.state().worker("w1").orElseThrow().disk()).isEqualTo(second.disk);
     }
 
@@ -117,9 +117,9 @@ class RegistrationScenarioTest {
         cluster.heartbeat(first);
         cluster.heartbeat(first);
         cluster.run(DOUBTFUL_MILLIS);
-        HeartbeatResponse answer = cluster.answer(cluster.heartbeat(first));
+        HeartbeatResponse response = cluster.response(cluster.heartbeat(first));
 
-        assertThat(answer)
+        assertThat(response)
                 .isInstanceOfSatisfying(
                         Rejected.class, refused -> assertThat(refused.kind()).isEqualTo(Kind.DUPLICATE_ID));
     }
@@ -136,10 +136,10 @@ class RegistrationScenarioTest {
         worker.sequence = 0;
 
         for (int late = 0; late < 10; late++) {
-            assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOf(NotReady.class);
+            assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOf(NotReady.class);
         }
         cluster.run(DOUBTFUL_MILLIS);
-        assertThat(cluster.answer(cluster.heartbeat(worker)))
+        assertThat(cluster.response(cluster.heartbeat(worker)))
                 .isInstanceOfSatisfying(
                         Rejected.class, refused -> assertThat(refused.kind()).isEqualTo(Kind.OLD_COPY));
     }
@@ -155,7 +155,7 @@ class RegistrationScenarioTest {
         cluster.heartbeat(worker);
         cluster.run(DOUBTFUL_MILLIS);
 
-        assertThat(cluster.answer(cluster.heartbeat(worker)))
+        assertThat(cluster.response(cluster.heartbeat(worker)))
                 .isInstanceOfSatisfying(
                         Rejected.class, refused -> assertThat(refused.kind()).isEqualTo(Kind.OLD_COPY));
     }
@@ -167,11 +167,11 @@ class RegistrationScenarioTest {
 
         for (int i = 0; i < 5; i++) {
             worker.sequence--;
-            assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOf(NotReady.class);
+            assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOf(NotReady.class);
         }
         cluster.run(1_000);
 
-        assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOf(Accepted.class);
+        assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOf(Accepted.class);
     }
 
     @Test
@@ -193,7 +193,7 @@ class RegistrationScenarioTest {
         FakeWorker worker = cluster.add("w4");
         worker.writeQuorum = Optional.of(3);
 
-        assertThat(cluster.answer(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
+        assertThat(cluster.response(cluster.heartbeat(worker))).isInstanceOfSatisfying(Rejected.class, refused -> {
             assertThat(refused.kind()).isEqualTo(Kind.OTHER_SETTINGS);
             assertThat(refused.detail()).contains("cluster has WRITE_QUORUM 2", "quorate config set write-quorum 3");
         });
@@ -206,7 +206,7 @@ class RegistrationScenarioTest {
 
         cluster.configure(Optional.empty(), Optional.of(3));
 
-        assertThat(cluster.answer(cluster.heartbeat(cluster.worker("w1")))).isInstanceOf(Accepted.class);
+        assertThat(cluster.response(cluster.heartbeat(cluster.worker("w1")))).isInstanceOf(Accepted.class);
     }
 
     @Test

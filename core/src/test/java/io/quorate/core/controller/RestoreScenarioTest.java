@@ -31,7 +31,7 @@ class RestoreScenarioTest {
         cluster.run(1_000);
     }
 
-    private void answer(RestoreScheduler rounds, Member member, String problem) {
+    private void response(RestoreScheduler rounds, Member member, String problem) {
         rounds.received(
                 member.worker(),
                 new BackupMessage.RestoreProgress(
@@ -62,10 +62,10 @@ class RestoreScenarioTest {
     void aStageWaitsForEveryReplicaOnItsOwnDisk() {
         RestoreScheduler rounds = new RestoreScheduler(checking, cluster.state(), cluster.now());
         List<Member> members = List.copyOf(rounds.nextRound().keySet());
-        members.stream().skip(1).forEach(member -> answer(rounds, member, ""));
-        answer(rounds, new Member(members.getFirst().worker(), new UUID(9, 9)), "");
+        members.stream().skip(1).forEach(member -> response(rounds, member, ""));
+        response(rounds, new Member(members.getFirst().worker(), new UUID(9, 9)), "");
         assertThat(rounds.next(cluster.now())).isEmpty();
-        answer(rounds, members.getFirst(), "");
+        response(rounds, members.getFirst(), "");
         assertThat(rounds.next(cluster.now())).contains(checking.advanced());
     }
 
@@ -74,7 +74,7 @@ class RestoreScenarioTest {
         for (Restore restore : List.of(checking.advanced(), checking.advanced().advanced())) {
             RestoreScheduler troubled = new RestoreScheduler(restore, cluster.state(), cluster.now());
             RestoreScheduler silent = new RestoreScheduler(restore, cluster.state(), cluster.now());
-            answer(troubled, troubled.nextRound().keySet().iterator().next(), "no key");
+            response(troubled, troubled.nextRound().keySet().iterator().next(), "no key");
             var expected = Optional.of(Restore.Stage.REFUSED).filter(_ -> restore.stage() == Restore.Stage.FENCING);
             assertThat(troubled.next(cluster.now()).map(Restore::stage)).isEqualTo(expected);
             assertThat(silent.next(cluster.run(20_000).now()).map(Restore::stage))

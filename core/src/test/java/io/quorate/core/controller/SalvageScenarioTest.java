@@ -58,7 +58,7 @@ class SalvageScenarioTest {
     private void assertQuarantined(String id) {
         cluster.restart(id);
         cluster.run(3_000);
-        assertThat(cluster.answer(cluster.heartbeat(cluster.worker(id))))
+        assertThat(cluster.response(cluster.heartbeat(cluster.worker(id))))
                 .isInstanceOfSatisfying(
                         Rejected.class, refused -> assertThat(refused.kind()).isEqualTo(Rejected.Kind.OLD_COPY));
         assertThat(cluster.worker(id).replicas).as("nothing is deleted").containsKey(0);

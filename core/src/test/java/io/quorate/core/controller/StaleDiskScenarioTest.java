@@ -46,7 +46,7 @@ class StaleDiskScenarioTest {
 
     private HeartbeatResponse answerTo(FakeWorker worker) {
         cluster.run(1_000);
-        return cluster.answer(cluster.heartbeat(worker));
+        return cluster.response(cluster.heartbeat(worker));
     }
 
     private void assertQuarantined(FakeWorker worker) {
@@ -113,7 +113,7 @@ class StaleDiskScenarioTest {
         worker.watermark = Watermark.NONE;
         mixed.restart("w1");
 
-        assertThat(mixed.answer(mixed.run(1_000).heartbeat(worker))).isInstanceOf(Accepted.class);
+        assertThat(mixed.response(mixed.run(1_000).heartbeat(worker))).isInstanceOf(Accepted.class);
         assertThat(mixed.log).allMatch(command -> command.level() <= 3);
     }
 

@@ -46,7 +46,7 @@ final class TestCluster {
     final List<MetadataCommand> log = new ArrayList<>();
     final List<String> logLines = new ArrayList<>();
     final List<Directive> sent = new ArrayList<>();
-    final SortedMap<Long, HeartbeatResponse> answers = new TreeMap<>();
+    final SortedMap<Long, HeartbeatResponse> responses = new TreeMap<>();
     final SortedMap<Long, Optional<String>> adminReplies = new TreeMap<>();
     ControllerCore controller;
     ControllerSettings settings;
@@ -163,17 +163,17 @@ final class TestCluster {
     long heartbeat(FakeWorker worker) {
         long requestId = ++lastRequestId;
         input(new ControllerInput.HeartbeatArrived(requestId, worker.heartbeat(now().wallMillis(), this)));
-        if (answers.get(requestId) instanceof HeartbeatResponse.Accepted heard) {
-            worker.cluster = Optional.of(heard.cluster());
-            worker.fullWanted = heard.fullReportWanted();
-            heard.map().ifPresent(map -> worker.mapVersion = map.version());
-            worker.access = heard.access().orElse(worker.access);
+        if (responses.get(requestId) instanceof HeartbeatResponse.Accepted received) {
+            worker.cluster = Optional.of(received.cluster());
+            worker.fullWanted = received.fullReportWanted();
+            received.map().ifPresent(map -> worker.mapVersion = map.version());
+            worker.access = received.access().orElse(worker.access);
         }
         return requestId;
     }
 
-    HeartbeatResponse answer(long requestId) {
-        return Optional.ofNullable(answers.get(requestId)).orElseThrow();
+    HeartbeatResponse response(long requestId) {
+        return Optional.ofNullable(responses.get(requestId)).orElseThrow();
     }
 
     Optional<String> configure(Optional<Integer> replicas, Optional<Integer> writeQuorum) {
@@ -236,8 +236,8 @@ final class TestCluster {
                         .map(this::worker)
                         .filter(FakeWorker::isReachable)
                         .forEach(this::heartbeat);
-            case ControllerEffect.HeartbeatReply answer -> answers.put(answer.requestId(), answer.answer());
-            case ControllerEffect.AdminReply answer -> adminReplies.put(answer.requestId(), answer.problem());
+            case ControllerEffect.HeartbeatReply response -> responses.put(response.requestId(), response.answer());
+            case ControllerEffect.AdminReply response -> adminReplies.put(response.requestId(), response.problem());
             case ControllerEffect.Connect connect -> connect.workers().keySet().forEach(this::connect);
             case ControllerEffect.SettingsConflict contradiction -> logLines.add(contradiction.line());
             case ControllerEffect.Log note -> logLines.add(note.line());

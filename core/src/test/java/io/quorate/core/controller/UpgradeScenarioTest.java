@@ -16,11 +16,11 @@ class UpgradeScenarioTest {
     private static final Software NEW = new Software("2", FeatureLevel.CURRENT);
 
     private static void controllersRun(TestCluster cluster, Software... software) {
-        Map<String, Software> heard = new TreeMap<>();
+        Map<String, Software> received = new TreeMap<>();
         for (Software each : software) {
-            heard.put("c" + (heard.size() + 1), each);
+            received.put("c" + (received.size() + 1), each);
         }
-        cluster.input(new ControllerInput.ControllersProbed(new TreeMap<>(heard)));
+        cluster.input(new ControllerInput.ControllersProbed(new TreeMap<>(received)));
     }
 
     private static void run(TestCluster cluster, String worker, Software software) {
@@ -63,9 +63,9 @@ class UpgradeScenarioTest {
         cluster.kill("w1");
         cluster.worker("w1").start();
 
-        HeartbeatResponse answer = cluster.answer(cluster.heartbeat(cluster.worker("w1")));
+        HeartbeatResponse response = cluster.response(cluster.heartbeat(cluster.worker("w1")));
 
-        assertThat(answer)
+        assertThat(response)
                 .isInstanceOfSatisfying(
                         Rejected.class, refused -> assertThat(refused.detail()).contains("w1 runs release 0.1.0"));
     }
@@ -121,7 +121,7 @@ class UpgradeScenarioTest {
 
         cluster.until(
                 20_000,
-                all -> all.answer(all.heartbeat(lost)) instanceof Rejected refused
+                all -> all.response(all.heartbeat(lost)) instanceof Rejected refused
                         && refused.kind() == Rejected.Kind.OLD_COPY);
         lost.loseDisk();
         lost.start();

@@ -77,7 +77,7 @@ final class ClockStepTest {
 
     private Record read(String words) {
         run("read " + words, "settle");
-        return ((ReadOutcome.Found) ((ClientReply.Read) cluster.answer("read")).outcome()).record();
+        return ((ReadOutcome.Found) ((ClientReply.Read) cluster.response("read")).outcome()).record();
     }
 
     /** The key's absolute expiry is the given time, and it lives exactly until then. */
@@ -128,8 +128,8 @@ final class ClockStepTest {
         cluster.write("atomic", "w1", atomic, TIMEOUT_NANOS);
         run("settle");
 
-        var page = (ScanOutcome.Page) ((ClientReply.Scanned) cluster.answer("scan")).outcome();
-        var changes = (WatchOutcome.Changes) ((ClientReply.Watched) cluster.answer("watch")).outcome();
+        var page = (ScanOutcome.Page) ((ClientReply.Scanned) cluster.response("scan")).outcome();
+        var changes = (WatchOutcome.Changes) ((ClientReply.Watched) cluster.response("watch")).outcome();
         var watched = (KeyChange.Put) changes.changes().getFirst();
         var items = ItemResultsV1.of(
                 atomic, (Outcome.Applied) cluster.outcome("atomic").orElseThrow());

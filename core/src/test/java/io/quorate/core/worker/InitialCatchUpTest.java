@@ -124,8 +124,8 @@ class InitialCatchUpTest {
 
     private boolean isComplete() {
         ScenarioWorker worker = cluster.worker("w3");
-        List<Boolean> answer = new ArrayList<>();
-        worker.act(core -> answer.add(catchUp.isComplete(worker.member, core, worker.now())));
-        return answer.getFirst();
+        List<Boolean> response = new ArrayList<>();
+        worker.act(core -> response.add(catchUp.isComplete(worker.member, core, worker.now())));
+        return response.getFirst();
     }
 }

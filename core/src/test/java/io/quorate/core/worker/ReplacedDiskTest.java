@@ -73,9 +73,9 @@ class ReplacedDiskTest {
     }
 
     private List<Effect> forwarded(WriteRequest write, long millis) {
-        Message asked =
+        Message request =
                 new Message.Forward(new ForwardedRequest(millis, PARTITION, 1_000, 1, new ClientRequest.Write(write)));
-        return iterate(running -> running.received("w3", asked, at(millis)), millis);
+        return iterate(running -> running.received("w3", request, at(millis)), millis);
     }
 
     private void order(Directive order) {

@@ -51,7 +51,7 @@ final class ScenarioCluster {
     private final Map<Long, String> names = new HashMap<>();
     private final Map<String, String> results = new HashMap<>();
     private final Map<String, Outcome> outcomes = new HashMap<>();
-    private final Map<String, ClientReply> answers = new HashMap<>();
+    private final Map<String, ClientReply> responses = new HashMap<>();
     private long lastRequestId;
     private long nanos = 1_000 * Now.NANOS_PER_MILLI;
     private ClusterMap map = ClusterMap.EMPTY;
@@ -147,7 +147,7 @@ final class ScenarioCluster {
     }
 
     void order(String id, Directive order) {
-        worker(id).answers.clear();
+        worker(id).responses.clear();
         act(id, (core, now) -> core.received("controller", new Message.Directives(List.of(order)), now));
     }
 
@@ -183,18 +183,18 @@ final class ScenarioCluster {
         return lastRequestId;
     }
 
-    void answered(long requestId, ClientReply answer) {
+    void answered(long requestId, ClientReply response) {
         String name = names.getOrDefault(requestId, "");
-        results.put(name, ScenarioText.of(answer));
-        answers.put(name, answer);
-        if (answer instanceof ClientReply.Written(Outcome outcome)) {
+        results.put(name, ScenarioText.of(response));
+        responses.put(name, response);
+        if (response instanceof ClientReply.Written(Outcome outcome)) {
             outcomes.put(name, outcome);
         }
     }
 
     /** Returns the last response to the request with that name. */
-    ClientReply answer(String name) {
-        return Objects.requireNonNull(answers.get(name), name);
+    ClientReply response(String name) {
+        return Objects.requireNonNull(responses.get(name), name);
     }
 
     /** The outcome of a write; empty while it is pending. */

@@ -36,7 +36,7 @@ final class ScenarioExpectations {
         while (words.hasNext()) {
             String aspect = words.next();
             switch (aspect) {
-                case "answers" -> same(aspect, words.rest(), answers(worker));
+                case "answers" -> same(aspect, words.rest(), responses(worker));
                 case "pulled" -> same(aspect, words.rest(), worker.pulled());
                 case "log" -> same(aspect, words.next(), Integer.toString(worker.disk.logRecords()));
                 case "entry" -> entry(worker, words.number(), words.next());
@@ -60,8 +60,8 @@ final class ScenarioExpectations {
         same("changes of entry " + index, wanted, worker.disk.kindsAt(index));
     }
 
-    private static String answers(ScenarioWorker worker) {
-        return worker.answers.isEmpty() ? "nothing" : String.join(", ", worker.answers);
+    private static String responses(ScenarioWorker worker) {
+        return worker.responses.isEmpty() ? "nothing" : String.join(", ", worker.responses);
     }
 
     /** Reads from the local replica: {@code a=1}, {@code a=} for a missing key, {@code a=not-served}. */

@@ -22,8 +22,8 @@ final class ScenarioText {
 
     private ScenarioText() {}
 
-    static String of(ClientReply answer) {
-        return switch (answer) {
+    static String of(ClientReply response) {
+        return switch (response) {
             case ClientReply.Written(Outcome outcome) -> of(outcome);
             case ClientReply.Read(ReadOutcome outcome) -> of(outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);

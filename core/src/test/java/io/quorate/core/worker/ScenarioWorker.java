@@ -36,7 +36,7 @@ final class ScenarioWorker {
     final Member member;
     final ScenarioDisk disk = new ScenarioDisk();
     /** Its replies since the last directive, in script notation. */
-    final List<String> answers = new ArrayList<>();
+    final List<String> responses = new ArrayList<>();
 
     /** What it has streamed to a backup. */
     final List<String> backedUp = new ArrayList<>();
@@ -239,7 +239,7 @@ final class ScenarioWorker {
             case Effect.SendRequest send ->
                 send(send.worker(), new Message.ReplicationRequests(List.of(send.request())));
             case Effect.SendReply send -> send(send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
-            case Effect.ReplyToController answer -> answers.add(text(answer.answer()));
+            case Effect.ReplyToController response -> responses.add(text(response.answer()));
             case Effect.SendForward forward -> send(forward.worker(), new Message.Forward(forward.request()));
             case Effect.SendForwardReply reply -> send(reply.worker(), new Message.ForwardReply(reply.reply()));
             case Effect.Respond done -> cluster.answered(done.requestId(), done.answer());
@@ -259,7 +259,8 @@ final class ScenarioWorker {
             }
             case Effect.BackUp committed ->
                 backedUp.add("entry " + committed.entry().index());
-            case Effect.ReportEnd told -> backedUp.add("end " + told.end().index());
+            case Effect.ReportEnd reported ->
+                backedUp.add("end " + reported.end().index());
             case Effect.PullDone done ->
                 pulled = "compared %d behind %d repaired %d"
                         .formatted(done.partitions(), done.behind(), done.repaired());
@@ -270,8 +271,8 @@ final class ScenarioWorker {
         cluster.send(id(), to, message);
     }
 
-    private static String text(DirectiveReply answer) {
-        return switch (answer) {
+    private static String text(DirectiveReply response) {
+        return switch (response) {
             case DirectiveReply.Fenced fenced ->
                 "fenced term %d last %d-%d"
                         .formatted(

@@ -35,8 +35,7 @@ final class ChainReader {
     }
 
     /** The last block read, or null. */
-    @Nullable
-    BlockLocation last() {
+    @Nullable BlockLocation last() {
         return last;
     }
 

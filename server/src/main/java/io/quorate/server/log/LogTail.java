@@ -36,8 +36,7 @@ final class LogTail {
     }
 
     /** The header of a block that was written after the missing block was durable, or null. */
-    @Nullable
-    BlockHeader proof() {
+    @Nullable BlockHeader proof() {
         return proof;
     }
 

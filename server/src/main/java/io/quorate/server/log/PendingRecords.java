@@ -75,8 +75,7 @@ final class PendingRecords {
     }
 
     /** Returns the next block to write, or returns null and marks the writer as idle. */
-    @Nullable
-    BlockBuffer poll() {
+    @Nullable BlockBuffer poll() {
         lock.lock();
         try {
             BlockBuffer next = full.poll();

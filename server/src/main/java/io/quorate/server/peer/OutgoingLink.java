@@ -233,8 +233,8 @@ final class OutgoingLink {
     }
 
     private void handleHandshakeReply(State.Handshaking handshake, Frame frame) {
-        Optional<Handshake> answer = HandshakeCodec.decode(frame);
-        switch (answer.orElse(null)) {
+        Optional<Handshake> response = HandshakeCodec.decode(frame);
+        switch (response.orElse(null)) {
             case Welcome welcome ->
                 HandshakeRules.validate(welcome, handshake.sent())
                         .ifPresentOrElse(rejection -> rejected(handshake, rejection), () -> up(handshake, welcome));

@@ -1,6 +1,6 @@
 package io.quorate.server.tls;
 
-import io.quorate.server.tls.IdentityTrustManager.UnexpectedIdentityException;
+import io.quorate.server.tls.PeerIdentityVerifier.UnexpectedIdentityException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;

@@ -77,8 +77,8 @@ public final class TlsConnector {
         return now.options();
     }
 
-    private IdentityTrustManager trust(NodeCertificate certificate) {
-        return new IdentityTrustManager(certificate.trust().orElseThrow(), expected);
+    private PeerIdentityVerifier trust(NodeCertificate certificate) {
+        return new PeerIdentityVerifier(certificate.trust().orElseThrow(), expected);
     }
 
     /** Returns a client engine for use outside Vert.x; empty if this node has no node certificate. */

@@ -48,7 +48,7 @@ class BatchHttpTest {
     void everyItemHasItsOwnOutcome() throws IOException {
         putJson(port, "/kv/old", "{\"value\":\"o\"}");
         putJson(port, "/kv/kept", "{\"value\":\"v\"}");
-        ReceivedResponse answer = batch("""
+        ReceivedResponse response = batch("""
                 {"items":[
                   {"op":"put","key":"new","value":"n","ttl":"30s"},
                   {"op":"put","key":"old","value":{"a":1.0},"ifNoneMatch":"*"},
@@ -57,8 +57,8 @@ class BatchHttpTest {
                   {"op":"add","key":"n","add":5},
                   {"op":"expire","key":"nothing","ttl":10},
                   {"op":"delete","key":"old","ifMatch":"3-41"}]}""");
-        assertThat(answer.status()).isEqualTo(200);
-        JsonNode items = answer.json().path("items");
+        assertThat(response.status()).isEqualTo(200);
+        JsonNode items = response.json().path("items");
         assertThat(items).hasSize(7);
         assertThat(items)
                 .map(item -> item.path("status").intValue())
@@ -74,9 +74,9 @@ class BatchHttpTest {
     @ParameterizedTest
     @ValueSource(strings = {"-0.0", "7e-09", "4e7777777777", "{\"b\": 1, \"a\": \"\\u00fc\"}"})
     void aNonStringValueIsStoredVerbatim(String value) throws IOException {
-        ReceivedResponse answer = batch("{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":" + value + "}]}");
+        ReceivedResponse response = batch("{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":" + value + "}]}");
 
-        assertThat(answer.status()).isEqualTo(200);
+        assertThat(response.status()).isEqualTo(200);
         assertThat(worker.requests.getLast().commands())
                 .singleElement()
                 .isEqualTo(new Command.Put(Bytes.utf8("k"), Value.json(value)));
@@ -90,10 +90,10 @@ class BatchHttpTest {
                 "\"op\":\"put\",\"value\":1,\"expiresMillis\":9223372036854775807"
             })
     void anInfiniteNumberIsRejected(String members) throws IOException {
-        ReceivedResponse answer = batch("{\"items\":[{\"key\":\"k\"," + members + "}]}");
+        ReceivedResponse response = batch("{\"items\":[{\"key\":\"k\"," + members + "}]}");
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.json().path("outcome").stringValue()).isEqualTo("not_applied");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.json().path("outcome").stringValue()).isEqualTo("not_applied");
     }
 
     @Test
@@ -124,16 +124,16 @@ class BatchHttpTest {
 
     @Test
     void anAtomicBatchIsOneWrite() throws IOException {
-        ReceivedResponse answer = batch("""
+        ReceivedResponse response = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
                   {"op":"add","key":"{u}/n","add":2},
                   {"op":"delete","key":"{u}/b"}]}""", "Idempotency-Key: once");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Quorate-Outcome")).contains("applied");
-        assertThat(answer.json().path("revision").stringValue()).startsWith("3-");
-        assertThat(answer.json().path("items")).hasSize(3);
-        assertThat(answer.json().path("items").get(1).path("value").stringValue())
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Quorate-Outcome")).contains("applied");
+        assertThat(response.json().path("revision").stringValue()).startsWith("3-");
+        assertThat(response.json().path("items")).hasSize(3);
+        assertThat(response.json().path("items").get(1).path("value").stringValue())
                 .isEqualTo("2");
         WriteRequest request = worker.requests.getLast();
         assertThat(request.commands()).hasSize(3);
@@ -142,24 +142,24 @@ class BatchHttpTest {
 
     @Test
     void anAtomicBatchMayHaveOneItem() throws IOException {
-        ReceivedResponse answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"add\",\"key\":\"n\",\"add\":2}]}");
-        assertThat(answer.json().path("items").get(0).path("value").stringValue())
+        ReceivedResponse response = batch("{\"atomic\":true,\"items\":[{\"op\":\"add\",\"key\":\"n\",\"add\":2}]}");
+        assertThat(response.json().path("items").get(0).path("value").stringValue())
                 .isEqualTo("2");
     }
 
     @Test
     void anAtomicBatchReturnsTheResultsOfItsGets() throws IOException {
-        ReceivedResponse answer = batch("""
+        ReceivedResponse response = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
                   {"op":"get","key":"{u}/a"},
                   {"op":"get","key":"{u}/none","ifNoneMatch":"*"}]}""");
-        assertThat(answer.status()).isEqualTo(200);
-        JsonNode found = answer.json().path("items").get(1);
+        assertThat(response.status()).isEqualTo(200);
+        JsonNode found = response.json().path("items").get(1);
         assertThat(found.path("value").stringValue()).isEqualTo("1");
         assertThat(found.path("revision").stringValue()).startsWith("3-");
         assertThat(found.path("existed").booleanValue()).isTrue();
-        assertThat(answer.json().path("items").get(2).path("existed").booleanValue())
+        assertThat(response.json().path("items").get(2).path("existed").booleanValue())
                 .isFalse();
         ReceivedResponse alone =
                 batch("{\"atomic\":true,\"items\":[{\"op\":\"get\",\"key\":\"{u}/a\",\"ifMatch\":\"*\"}]}");
@@ -169,13 +169,13 @@ class BatchHttpTest {
 
     @Test
     void aRejectedAtomicBatchIdentifiesTheFailedItem() throws IOException {
-        ReceivedResponse answer = batch("""
+        ReceivedResponse response = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
                   {"op":"put","key":"{u}/b","value":"1","ifMatch":"*"}]}""");
-        assertThat(answer.status()).isEqualTo(412);
-        assertThat(answer.json().path("item").intValue()).isEqualTo(1);
-        assertThat(answer.json().path("key").stringValue()).isEqualTo("{u}/b");
+        assertThat(response.status()).isEqualTo(412);
+        assertThat(response.json().path("item").intValue()).isEqualTo(1);
+        assertThat(response.json().path("key").stringValue()).isEqualTo("{u}/b");
         assertThat(worker.records).isEmpty();
     }
 
@@ -202,18 +202,18 @@ class BatchHttpTest {
                 "{\"items\":[{\"op\":\"get\",\"key\":\"a\"}]"
             })
     void anInvalidBatchIsRejectedAsAWhole(String body) throws IOException {
-        ReceivedResponse answer = batch(body);
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.json().path("type").stringValue()).endsWith(":bad-request");
+        ReceivedResponse response = batch(body);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.json().path("type").stringValue()).endsWith(":bad-request");
         assertThat(worker.commands).isEmpty();
     }
 
     @Test
     void anAtomicBatchCannotSpanPartitions() throws IOException {
-        ReceivedResponse answer = batch("""
+        ReceivedResponse response = batch("""
                 {"atomic":true,"items":[{"op":"delete","key":"a"},{"op":"delete","key":"b"},{"op":"delete","key":"user:7"}]}""");
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.json().path("detail").stringValue()).contains("{user:7}");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.json().path("detail").stringValue()).contains("{user:7}");
     }
 
     @Test
@@ -266,8 +266,8 @@ class BatchHttpTest {
     @Test
     void rejectionsAreReported() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "no quorum"));
-        ReceivedResponse answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"delete\",\"key\":\"a\"}]}");
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.json().path("outcome").stringValue()).isEqualTo("not_applied");
+        ReceivedResponse response = batch("{\"atomic\":true,\"items\":[{\"op\":\"delete\",\"key\":\"a\"}]}");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.json().path("outcome").stringValue()).isEqualTo("not_applied");
     }
 }

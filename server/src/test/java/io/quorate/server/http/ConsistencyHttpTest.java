@@ -34,21 +34,21 @@ class ConsistencyHttpTest {
         fixture.close();
     }
 
-    private ReadRequest asked(String query) throws IOException {
+    private ReadRequest request(String query) throws IOException {
         assertThat(send(port, "GET", "/kv/k" + query).status()).isEqualTo(404);
         return worker.reads.getLast();
     }
 
     @Test
     void aReadSpecifiesItsConsistencyLevel() throws IOException {
-        assertThat(asked("")).isEqualTo(ReadRequest.linearizable(KEY));
-        assertThat(asked("?consistency=local")).isEqualTo(ReadRequest.local(KEY));
-        assertThat(asked("?consistency=bounded")).isEqualTo(ReadRequest.bounded(KEY, 500));
-        assertThat(asked("?consistency=bounded&maxStaleness=2")).isEqualTo(ReadRequest.bounded(KEY, 2_000));
-        assertThat(asked("?consistency=bounded&maxStaleness=1h")).isEqualTo(ReadRequest.bounded(KEY, 3_600_000));
-        assertThat(asked("?consistency=local&minRevision=7-41"))
+        assertThat(request("")).isEqualTo(ReadRequest.linearizable(KEY));
+        assertThat(request("?consistency=local")).isEqualTo(ReadRequest.local(KEY));
+        assertThat(request("?consistency=bounded")).isEqualTo(ReadRequest.bounded(KEY, 500));
+        assertThat(request("?consistency=bounded&maxStaleness=2")).isEqualTo(ReadRequest.bounded(KEY, 2_000));
+        assertThat(request("?consistency=bounded&maxStaleness=1h")).isEqualTo(ReadRequest.bounded(KEY, 3_600_000));
+        assertThat(request("?consistency=local&minRevision=7-41"))
                 .isEqualTo(ReadRequest.local(KEY).atLeast(new Revision(7, 41)));
-        assertThat(asked("?minRevision=7-41"))
+        assertThat(request("?minRevision=7-41"))
                 .isEqualTo(ReadRequest.linearizable(KEY).atLeast(new Revision(7, 41)));
     }
 

@@ -28,7 +28,7 @@ final class FakeControllerService implements ControllerService {
     final List<SettingChange> changes = new ArrayList<>();
     final SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
     final List<WorkerView> workers = new ArrayList<>();
-    HeartbeatResponse answer =
+    HeartbeatResponse response =
             new HeartbeatResponse.Accepted(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0);
     Optional<String> rejection = Optional.empty();
     boolean active = true;
@@ -44,7 +44,7 @@ final class FakeControllerService implements ControllerService {
     @Override
     public void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
         heartbeats.add(heartbeat);
-        callback.accept(answer);
+        callback.accept(response);
     }
 
     @Override

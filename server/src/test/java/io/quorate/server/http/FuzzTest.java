@@ -131,15 +131,15 @@ class FuzzTest {
     private static void fuzz(int port, Random random) throws IOException {
         for (int i = 0; i < REQUESTS; i++) {
             byte[] request = damaged(request(random), random).getBytes(StandardCharsets.ISO_8859_1);
-            String answers = answers(port, request);
-            assertThat(FAILURE.matcher(answers).find())
-                    .as(() -> "request " + new String(request, StandardCharsets.ISO_8859_1) + " answered " + answers)
+            String responses = responses(port, request);
+            assertThat(FAILURE.matcher(responses).find())
+                    .as(() -> "request " + new String(request, StandardCharsets.ISO_8859_1) + " answered " + responses)
                     .isFalse();
         }
         assertThat(HttpFixture.send(port, "GET", "/health").status()).isEqualTo(200);
     }
 
-    private static String answers(int port, byte[] request) throws IOException {
+    private static String responses(int port, byte[] request) throws IOException {
         try (RawConnection connection = new RawConnection(port)) {
             return connection.send(request).endSending().all();
         }

@@ -50,7 +50,7 @@ class HeartbeatHttpTest {
 
     @Test
     void anUnauthorizedSenderIsRejected() throws IOException {
-        controller.answer = HEARD;
+        controller.response = HEARD;
         ReceivedResponse refused =
                 sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat(HttpFixture.STRANGER)), JSON);
         assertThat(refused.status()).isEqualTo(403);
@@ -91,14 +91,14 @@ class HeartbeatHttpTest {
     /** Golden text: controllers of this release send it, and workers of the next release must read it. */
     @Test
     void theResponseFormatIsStable() {
-        String answer = new String(HeartbeatJson.write(HEARD).toArray(), StandardCharsets.UTF_8);
-        assertThat(answer)
+        String response = new String(HeartbeatJson.write(HEARD).toArray(), StandardCharsets.UTF_8);
+        assertThat(response)
                 .startsWith("{\"version\":1,\"answer\":\"heard\",\"cluster\":\"00000000-0000-4000-8000-000000000001\","
                         + "\"sequence\":41,\"fullReportWanted\":true,\"map\":{\"version\":9,")
                 .contains("\"routes\":{\"0\":{\"partition\":0,\"term\":5,\"leader\":{\"worker\":\"w2\",\"disk\":"
                         + "\"00000000-0000-0007-0000-000000000002\"},\"establishedTerm\":5,\"configuration\":"
                         + "{\"members\":[{\"worker\":\"w1\",\"disk\":\"00000000-0000-0007-0000-000000000001\"},");
-        assertThat(answer)
+        assertThat(response)
                 .endsWith("\"access\":{\"version\":1,\"security\":\"REQUIRED\",\"roles\":{\"admin\":"
                         + "[{\"kind\":\"WRITE\",\"prefix\":\"\"},{\"kind\":\"MONITOR\",\"prefix\":\"\"},"
                         + "{\"kind\":\"ADMIN\",\"prefix\":\"\"}]},\"users\":{\"ann\":{\"password\":\"hash\","
@@ -118,43 +118,43 @@ class HeartbeatHttpTest {
     void heartbeatsAndResponsesRoundTrip() {
         Heartbeat heartbeat = ClusterSamples.heartbeat("w1");
         assertThat(HeartbeatJson.readHeartbeat(HeartbeatJson.write(heartbeat))).contains(heartbeat);
-        for (HeartbeatResponse answer : List.of(
+        for (HeartbeatResponse response : List.of(
                 HEARD,
                 new HeartbeatResponse.Accepted(
                         FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0),
                 new HeartbeatResponse.NotActive(Optional.empty()),
                 new HeartbeatResponse.NotReady("wait"),
                 new Rejected(Rejected.Kind.OTHER_SETTINGS, "no"))) {
-            assertThat(HeartbeatJson.readAnswer(HeartbeatJson.write(answer))).contains(answer);
+            assertThat(HeartbeatJson.readAnswer(HeartbeatJson.write(response))).contains(response);
         }
     }
 
     @Test
     void aHeartbeatReachesTheController() throws IOException {
-        controller.answer = HEARD;
-        ReceivedResponse answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(HeartbeatJson.readAnswer(Bytes.wrap(answer.body()))).contains(HEARD);
+        controller.response = HEARD;
+        ReceivedResponse response = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(HeartbeatJson.readAnswer(Bytes.wrap(response.body()))).contains(HEARD);
         assertThat(controller.heartbeats).containsExactly(ClusterSamples.heartbeat("w1"));
     }
 
     @ParameterizedTest
     @EnumSource(Rejected.Kind.class)
     void aRejectionIsBothAProblemDocumentAndAHeartbeatResponse(Rejected.Kind kind) throws IOException {
-        controller.answer = new Rejected(kind, "w1 is alive at http://a:1 and http://b:2");
-        ReceivedResponse answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
-        assertThat(answer.status()).isEqualTo(kind == Rejected.Kind.DUPLICATE_ID ? 409 : 400);
-        assertThat(answer.json().path("detail").stringValue()).contains("http://a:1 and http://b:2");
-        assertThat(HeartbeatJson.readAnswer(Bytes.wrap(answer.body()))).contains(controller.answer);
+        controller.response = new Rejected(kind, "w1 is alive at http://a:1 and http://b:2");
+        ReceivedResponse response = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
+        assertThat(response.status()).isEqualTo(kind == Rejected.Kind.DUPLICATE_ID ? 409 : 400);
+        assertThat(response.json().path("detail").stringValue()).contains("http://a:1 and http://b:2");
+        assertThat(HeartbeatJson.readAnswer(Bytes.wrap(response.body()))).contains(controller.response);
     }
 
     @Test
     void aWorkerIsToldToRetryOrIsRedirected() throws IOException {
-        controller.answer = new HeartbeatResponse.NotReady("the metadata log is not open yet");
+        controller.response = new HeartbeatResponse.NotReady("the metadata log is not open yet");
         ReceivedResponse notYet = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(notYet.status()).isEqualTo(503);
         assertThat(notYet.header("Retry-After")).isPresent();
-        controller.answer = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:8100"));
+        controller.response = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:8100"));
         ReceivedResponse notActive = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(notActive.status()).isEqualTo(421);
         assertThat(notActive.json().path("activeController").stringValue()).isEqualTo("http://127.0.0.1:8100");
@@ -204,9 +204,9 @@ class HeartbeatHttpTest {
     @Test
     void theClientFindsTheActiveControllerAndStaysWithIt() {
         FakeControllerService standby = new FakeControllerService();
-        standby.answer = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:" + port));
+        standby.response = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:" + port));
         int other = fixture.controller(standby);
-        controller.answer = HEARD;
+        controller.response = HEARD;
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:" + other), 10_000);
         for (int i = 0; i < 3; i++) {
@@ -219,7 +219,7 @@ class HeartbeatHttpTest {
 
     @Test
     void theClientFailsOverToTheNextController() {
-        controller.answer = HEARD;
+        controller.response = HEARD;
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx,
                 Dialer.PLAINTEXT,
@@ -231,7 +231,7 @@ class HeartbeatHttpTest {
 
     @Test
     void theClientFollowsMembershipChangesAndKeepsItsSeedAddresses() {
-        controller.answer = HEARD;
+        controller.response = HEARD;
         HeartbeatClient client =
                 new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 10_000);
         client.updateControllers(List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"));
@@ -251,10 +251,10 @@ class HeartbeatHttpTest {
         HeartbeatClient late = new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 0);
         assertThat(((HeartbeatClient.Reply.Unanswered) send(late)).detail()).startsWith("http://127.0.0.1:1: ");
         HttpFixture.await(late.close());
-        controller.answer = new HeartbeatResponse.NotActive(Optional.empty());
+        controller.response = new HeartbeatResponse.NotActive(Optional.empty());
         HeartbeatClient leaderless = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"), 5_000);
-        assertThat(((HeartbeatClient.Reply.Answered) send(leaderless)).answer()).isEqualTo(controller.answer);
+        assertThat(((HeartbeatClient.Reply.Answered) send(leaderless)).answer()).isEqualTo(controller.response);
         HttpFixture.await(gone.close());
         HttpFixture.await(leaderless.close());
     }

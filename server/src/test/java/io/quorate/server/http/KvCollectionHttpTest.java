@@ -60,12 +60,12 @@ class KvCollectionHttpTest {
         String cursor = "";
         int pages = 0;
         do {
-            ReceivedResponse answer = send(port, "GET", "/kv?prefix=user:&limit=10" + cursor);
-            assertThat(answer.status()).isEqualTo(200);
-            assertThat(answer.header("Quorate-Consistency")).contains("linearizable");
-            found.addAll(keys(answer.json()));
-            cursor = answer.json().has("cursor")
-                    ? "&cursor=" + answer.json().path("cursor").stringValue()
+            ReceivedResponse response = send(port, "GET", "/kv?prefix=user:&limit=10" + cursor);
+            assertThat(response.status()).isEqualTo(200);
+            assertThat(response.header("Quorate-Consistency")).contains("linearizable");
+            found.addAll(keys(response.json()));
+            cursor = response.json().has("cursor")
+                    ? "&cursor=" + response.json().path("cursor").stringValue()
                     : "";
             pages++;
         } while (!cursor.isEmpty());
@@ -143,9 +143,9 @@ class KvCollectionHttpTest {
                 "/kv?after=x"
             })
     void invalidParametersAreRejected(String target) throws IOException {
-        ReceivedResponse answer = send(port, "GET", target);
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.json().path("type").stringValue()).endsWith(":bad-request");
+        ReceivedResponse response = send(port, "GET", target);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.json().path("type").stringValue()).endsWith(":bad-request");
     }
 
     @ParameterizedTest
@@ -159,18 +159,18 @@ class KvCollectionHttpTest {
     void aPrefixIsLimitedToTheMaximumKeySize(String request) throws IOException {
         String[] words = request.split(" ", 2);
         assertThat(send(port, words[0], words[1] + "p".repeat(4_096)).status()).isEqualTo(200);
-        ReceivedResponse answer = send(port, words[0], words[1] + "p".repeat(4_097));
-        assertThat(answer.status()).isEqualTo(414);
-        assertThat(answer.json().path("type").stringValue()).endsWith(":key-too-large");
+        ReceivedResponse response = send(port, words[0], words[1] + "p".repeat(4_097));
+        assertThat(response.status()).isEqualTo(414);
+        assertThat(response.json().path("type").stringValue()).endsWith(":key-too-large");
     }
 
     @Test
     void anUnreadablePartitionIsReported() throws IOException {
         worker.nextScan = Optional.of(new ScanOutcome.NotServed(Problem.NO_LEADER, "no leader of partition 3"));
         for (String target : List.of("/kv", "/kv?count=true")) {
-            ReceivedResponse answer = send(port, "GET", target);
-            assertThat(answer.status()).isEqualTo(503);
-            assertThat(answer.json().path("detail").stringValue()).isEqualTo("no leader of partition 3");
+            ReceivedResponse response = send(port, "GET", target);
+            assertThat(response.status()).isEqualTo(503);
+            assertThat(response.json().path("detail").stringValue()).isEqualTo("no leader of partition 3");
         }
     }
 
@@ -200,9 +200,9 @@ class KvCollectionHttpTest {
     void aPrefixDeletionRequiresConfirmation() throws IOException {
         fill(2);
         for (String target : List.of("/kv?prefix=user:", "/kv", "/kv?confirm=no")) {
-            ReceivedResponse answer = send(port, "DELETE", target);
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.json().path("detail").stringValue()).contains("confirm=yes", "Nothing was deleted");
+            ReceivedResponse response = send(port, "DELETE", target);
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.json().path("detail").stringValue()).contains("confirm=yes", "Nothing was deleted");
         }
         assertThat(worker.records).hasSize(3);
     }
@@ -223,8 +223,8 @@ class KvCollectionHttpTest {
 
     @Test
     void otherMethodsAreRejected() throws IOException {
-        ReceivedResponse answer = send(port, "POST", "/kv");
-        assertThat(answer.status()).isEqualTo(405);
-        assertThat(answer.header("Allow")).contains("GET, HEAD, DELETE");
+        ReceivedResponse response = send(port, "POST", "/kv");
+        assertThat(response.status()).isEqualTo(405);
+        assertThat(response.header("Allow")).contains("GET, HEAD, DELETE");
     }
 }

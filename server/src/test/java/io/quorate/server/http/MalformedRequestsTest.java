@@ -70,9 +70,9 @@ class MalformedRequestsTest {
     void aMalformedHeadRequestGetsTheContentLengthOfItsProblem() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send("HEAD /health HTTP/1.1\r\nHost: localhost\r\nX\u00f6: y\r\n\r\n");
-            String answer = connection.all();
-            assertThat(answer).startsWith("HTTP/1.1 400 ").endsWith("\r\n\r\n");
-            assertThat(answer.toLowerCase(Locale.ROOT)).containsPattern("content-length: [1-9]");
+            String response = connection.all();
+            assertThat(response).startsWith("HTTP/1.1 400 ").endsWith("\r\n\r\n");
+            assertThat(response.toLowerCase(Locale.ROOT)).containsPattern("content-length: [1-9]");
         }
     }
 
@@ -96,8 +96,9 @@ class MalformedRequestsTest {
 
     @Test
     void aProtocolUpgradeIsIgnored() throws IOException {
-        ReceivedResponse answer = send(port(), "GET", "/health", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c");
-        assertThat(answer.status()).isEqualTo(200);
+        ReceivedResponse response =
+                send(port(), "GET", "/health", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c");
+        assertThat(response.status()).isEqualTo(200);
         assertThat(send(port(), "GET", "/kv/k", "Connection: Upgrade", "Upgrade: websocket")
                         .status())
                 .isEqualTo(404);

@@ -24,9 +24,9 @@ class QuorumDiagnosisHttpTest {
 
     private String refusal() throws IOException {
         survivor.active = false;
-        ReceivedResponse answer = send(fixture.controller(survivor), "GET", "/map");
-        assertThat(answer.status()).isEqualTo(503);
-        return answer.json().path("detail").stringValue();
+        ReceivedResponse response = send(fixture.controller(survivor), "GET", "/map");
+        assertThat(response.status()).isEqualTo(503);
+        return response.json().path("detail").stringValue();
     }
 
     private String member(String id, int port) {

@@ -31,9 +31,9 @@ class ScanPositionHttpTest {
     }
 
     private ScanPositionClient.Result ask(String address, long cursor) throws Exception {
-        CompletableFuture<ScanPositionClient.Result> answer = new CompletableFuture<>();
-        vertx.runOnContext(_ -> client.fetch(address, cursor, answer::complete));
-        return answer.get(10, TimeUnit.SECONDS);
+        CompletableFuture<ScanPositionClient.Result> response = new CompletableFuture<>();
+        vertx.runOnContext(_ -> client.fetch(address, cursor, response::complete));
+        return response.get(10, TimeUnit.SECONDS);
     }
 
     @Test
@@ -46,9 +46,9 @@ class ScanPositionHttpTest {
 
     @Test
     void anUnknownCursorIsGone() throws IOException {
-        ReceivedResponse answer = send(port, "GET", "/scan-position?cursor=8");
-        assertThat(answer.status()).isEqualTo(410);
-        assertThat(answer.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:position-gone");
+        ReceivedResponse response = send(port, "GET", "/scan-position?cursor=8");
+        assertThat(response.status()).isEqualTo(410);
+        assertThat(response.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:position-gone");
     }
 
     @ParameterizedTest

@@ -74,9 +74,9 @@ class UiListingHttpTest {
     @Test
     void aListingIncludesTheReferenceTimeForTtls() throws IOException {
         String date = send(port, "GET", "/ui/api/kv").header("Date").orElseThrow();
-        Instant told =
+        Instant reported =
                 ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
-        assertThat(told).isBetween(Instant.now().minusSeconds(60), Instant.now());
+        assertThat(reported).isBetween(Instant.now().minusSeconds(60), Instant.now());
     }
 
     @ParameterizedTest

@@ -75,7 +75,7 @@ class UiWatchHttpTest {
         return client.sendAsync(request(at, target), BodyHandlers.ofLines());
     }
 
-    private void answer(FakeWorkerService worker, int partition, WatchOutcome outcome) {
+    private void response(FakeWorkerService worker, int partition, WatchOutcome outcome) {
         Waiting.until(() -> waits(worker, partition).isPresent());
         FakeWorkerService.Watch watch = waits(worker, partition).orElseThrow();
         worker.watches.remove(watch);
@@ -101,14 +101,14 @@ class UiWatchHttpTest {
 
     private void begin(FakeWorkerService worker) {
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            answer(worker, partition, changes(10));
+            response(worker, partition, changes(10));
         }
     }
 
     private Iterator<String> begun(FakeWorkerService worker) {
-        var answer = watch(port, WATCH);
+        var response = watch(port, WATCH);
         begin(worker);
-        Iterator<String> lines = answer.join().body().iterator();
+        Iterator<String> lines = response.join().body().iterator();
         assertThat(lines.next()).contains("heartbeat");
         return lines;
     }
@@ -127,9 +127,9 @@ class UiWatchHttpTest {
         assertThat(response.headers().firstValue("Quorate-Asked")).contains("w1");
         Iterator<String> lines = response.body().iterator();
         assertThat(lines.next()).startsWith("{\"event\":\"heartbeat\"");
-        answer(first, 1, changes(11, put("k1", "v", 11)));
+        response(first, 1, changes(11, put("k1", "v", 11)));
         assertThat(lines.next()).startsWith("{\"event\":\"put\",\"key\":\"k1\",\"value\":\"v\",\"revision\":\"3-11\"");
-        answer(first, 0, new WatchOutcome.NotServed(Problem.POSITION_GONE, "so it is"));
+        response(first, 0, new WatchOutcome.NotServed(Problem.POSITION_GONE, "so it is"));
         assertThat(lines.next()).contains("\"event\":\"problem\"", "\"status\":410");
         assertThat(lines.hasNext()).isFalse();
         assertThat(fixture.metered).contains("GET /ui/api/watch 200");
@@ -161,8 +161,8 @@ class UiWatchHttpTest {
         assertThat(first.watches).isEmpty();
         assertThat(second.watches).isEmpty();
         var gone = watch(port, WATCH);
-        FakeWorkerService asked = polledWorker();
-        answer(asked, 0, new WatchOutcome.NotServed(Problem.POSITION_GONE, "so it is"));
+        FakeWorkerService request = polledWorker();
+        response(request, 0, new WatchOutcome.NotServed(Problem.POSITION_GONE, "so it is"));
         assertThat(gone.join().statusCode()).isEqualTo(410);
         assertThat(gone.join().body().findFirst().orElseThrow()).contains("urn:quorate:problem:position-gone");
         controller.workers.clear();
@@ -202,13 +202,13 @@ class UiWatchHttpTest {
 
     @Test
     void aSlowClientBlocksOnlyItsOwnWatch() throws IOException {
-        var answer = client.sendAsync(request(port, WATCH), BodyHandlers.ofInputStream());
+        var response = client.sendAsync(request(port, WATCH), BodyHandlers.ofInputStream());
         begin(first);
-        try (InputStream unread = answer.join().body()) {
+        try (InputStream unread = response.join().body()) {
             String large = "v".repeat(1_000_000);
             int taken = 0;
             for (long index = 11; index < 90 && isPolledAgain(); index++, taken++) {
-                answer(first, 0, changes(index, put("k", large, index)));
+                response(first, 0, changes(index, put("k", large, index)));
             }
             assertThat(taken)
                     .as("MB that two connections, the kernel, the relay and the watch keep")
@@ -262,7 +262,7 @@ class UiWatchHttpTest {
         assertThat(response.headers().firstValue("Quorate-Asked")).contains("w1");
         Iterator<String> lines = response.body().iterator();
         assertThat(lines.next()).contains("heartbeat");
-        answer(first, 1, changes(11, put("k1", "v", 11)));
+        response(first, 1, changes(11, put("k1", "v", 11)));
         assertThat(lines.next()).contains("\"event\":\"put\"");
         assertThat(send(other, "GET", WATCH + "?to=x").status()).isEqualTo(400);
         standby.activeController = Optional.of("http://127.0.0.1:1");

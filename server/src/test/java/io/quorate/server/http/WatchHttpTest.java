@@ -68,7 +68,7 @@ class WatchHttpTest {
     }
 
     /** Completes the partition's pending watch request on the event loop. */
-    private void answer(int partition, List<KeyChange> changes, long upTo) {
+    private void response(int partition, List<KeyChange> changes, long upTo) {
         Waiting.until(() -> waits(partition).isPresent());
         FakeWorkerService.Watch watch = waits(partition).orElseThrow();
         worker.watches.remove(watch);
@@ -94,7 +94,7 @@ class WatchHttpTest {
 
     private void begin() {
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            answer(partition, List.of(), 10);
+            response(partition, List.of(), 10);
         }
     }
 
@@ -111,10 +111,10 @@ class WatchHttpTest {
     @Test
     void theHeadersAreSentOnceEveryPartitionHasReportedItsPosition() {
         var answer = watch("/watch");
-        answer(0, List.of(), 10);
+        response(0, List.of(), 10);
         Waiting.until(() -> waits(1).isPresent());
         assertThat(answer).isNotDone();
-        answer(1, List.of(), 10);
+        response(1, List.of(), 10);
         HttpResponse<Stream<String>> response = answer.join();
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().firstValue("Content-Type")).contains("text/event-stream");
@@ -130,7 +130,7 @@ class WatchHttpTest {
         assertThat(line(0)).isEqualTo(": heartbeat");
         assertThat(line(1)).startsWith("id: ");
         assertThat(line(2)).isEmpty();
-        answer(
+        response(
                 1,
                 List.of(
                         put("k1", 11, 0),
@@ -156,7 +156,7 @@ class WatchHttpTest {
     void aWatchResumesFromTheParameterOrLastEventId() {
         collect(watch("/watch?values=false", "Accept", "application/x-ndjson"));
         begin();
-        answer(0, List.of(put("a", 11, 0), put("b", 11, 1)), 11);
+        response(0, List.of(put("a", 11, 0), put("b", 11, 1)), 11);
         String first = line(1);
         assertThat(first).startsWith("{\"event\":\"put\",\"key\":\"a\",\"revision\":\"3-11\"");
         String position = first.replaceAll(".*\"position\":\"([^\"]*)\".*", "$1");
@@ -194,15 +194,15 @@ class WatchHttpTest {
         collect(watch("/watch", "Accept", "application/x-ndjson"));
         begin();
         refuse(1, Problem.NO_LEADER);
-        answer(1, List.of(put("a", 11, 0)), 11);
+        response(1, List.of(put("a", 11, 0)), 11);
         assertThat(line(1)).contains("\"event\":\"put\"");
     }
 
     @Test
     void endsAfterItsDuration() throws IOException, InterruptedException {
-        var answer = watch("/watch?duration=1ms", "Accept", "application/x-ndjson");
+        var response = watch("/watch?duration=1ms", "Accept", "application/x-ndjson");
         begin();
-        List<String> all = answer.join().body().toList();
+        List<String> all = response.join().body().toList();
         assertThat(all).hasSize(2).allMatch(line -> line.startsWith("{\"event\":\"heartbeat\""));
     }
 
@@ -214,7 +214,7 @@ class WatchHttpTest {
         Record record = new Record(Value.json(large), new Revision(3, 11), 0, Record.NEVER, "");
         int taken = 0;
         for (long index = 11; index < 60 && held(0); index++, taken++) {
-            answer(0, List.of(new KeyChange.Put(Bytes.utf8("k"), record, 0, 1)), index);
+            response(0, List.of(new KeyChange.Put(Bytes.utf8("k"), record, 0, 1)), index);
         }
         assertThat(taken)
                 .as("MB buffered by the connection, the kernel and the watch")
@@ -223,9 +223,9 @@ class WatchHttpTest {
         slow.body().close();
     }
 
-    private HttpResponse<InputStream> startedAfter(CompletableFuture<HttpResponse<InputStream>> answer) {
+    private HttpResponse<InputStream> startedAfter(CompletableFuture<HttpResponse<InputStream>> response) {
         begin();
-        return answer.join();
+        return response.join();
     }
 
     /** Watches briefly for another poll of the partition. */

@@ -61,11 +61,12 @@ class MovedControllersTest {
 
     @Test
     void aReplyFromAnotherControllerAtAStaleAddressIsRejected() throws ConnectException {
-        RaftPeerId asked = RaftPeerId.valueOf("c2");
-        RaftRpcReplyProto own =
-                RaftRpcReplyProto.newBuilder().setReplyId(asked.toByteString()).build();
+        RaftPeerId request = RaftPeerId.valueOf("c2");
+        RaftRpcReplyProto own = RaftRpcReplyProto.newBuilder()
+                .setReplyId(request.toByteString())
+                .build();
 
-        GroupTransport.verifyResponder(asked, own);
+        GroupTransport.verifyResponder(request, own);
         assertThatExceptionOfType(ConnectException.class)
                 .isThrownBy(() -> GroupTransport.verifyResponder(RaftPeerId.valueOf("c3"), own));
     }

@@ -110,7 +110,7 @@ class SecureGroupTest {
             return true;
         } catch (AlreadyClosedException | ClosedChannelException refused) {
             return false;
-        } catch (IOException answer) {
+        } catch (IOException response) {
             // An error reply, because the request names an unknown group.
             return true;
         } finally {

@@ -129,8 +129,8 @@ class BadPeersTest {
                 RawPeer w9 = RawPeer.dial(w2.address())) {
             w9.send(FrameCodecTest.encoded(
                     HandshakeCodec.encode(new Handshake.Hello(ProtocolVersions.CURRENT, stranger, "w2")), 1));
-            Handshake answer = HandshakeCodec.decode(w9.next()).orElseThrow();
-            assertThat(((Handshake.Rejection) answer).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
+            Handshake response = HandshakeCodec.decode(w9.next()).orElseThrow();
+            assertThat(((Handshake.Rejection) response).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
             w9.awaitClosed();
             Loop.eventually(
                     "the rejection is logged", () -> !log.with("OTHER_CLUSTER").isEmpty());

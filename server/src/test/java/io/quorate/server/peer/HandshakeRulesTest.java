@@ -20,12 +20,12 @@ class HandshakeRulesTest {
         return new PeerIdentity(cluster, "w1", PeerRole.WORKER, disk, incarnation);
     }
 
-    private static Handshake answer(PeerIdentity initiator, Optional<PeerIdentity> present) {
+    private static Handshake response(PeerIdentity initiator, Optional<PeerIdentity> present) {
         return HandshakeRules.respond(new Hello(OLD, initiator, "w2"), W2, OLD, present);
     }
 
-    private static RejectReason reason(Handshake answer) {
-        return ((Rejection) answer).reason();
+    private static RejectReason reason(Handshake response) {
+        return ((Rejection) response).reason();
     }
 
     @Test
@@ -51,22 +51,22 @@ class HandshakeRulesTest {
 
     @Test
     void aNodeOfAnotherClusterIsRejected() {
-        Handshake answer = answer(in(Optional.of(new UUID(9, 9)), new UUID(1, 1), 1), Optional.empty());
-        assertThat(reason(answer)).isEqualTo(RejectReason.OTHER_CLUSTER);
+        Handshake response = response(in(Optional.of(new UUID(9, 9)), new UUID(1, 1), 1), Optional.empty());
+        assertThat(reason(response)).isEqualTo(RejectReason.OTHER_CLUSTER);
     }
 
     @Test
     void aNodeWithoutAClusterIsAcceptedInBothDirections() {
         PeerIdentity fresh = in(Optional.empty(), new UUID(1, 1), 1);
-        assertThat(answer(fresh, Optional.empty())).isInstanceOf(Welcome.class);
+        assertThat(response(fresh, Optional.empty())).isInstanceOf(Welcome.class);
         assertThat(HandshakeRules.respond(new Hello(OLD, W2, "w1"), fresh, OLD, Optional.empty()))
                 .isInstanceOf(Welcome.class);
     }
 
     @Test
     void aHelloForAnotherNodeIsRejected() {
-        Handshake answer = HandshakeRules.respond(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
-        assertThat(answer)
+        Handshake response = HandshakeRules.respond(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
+        assertThat(response)
                 .isEqualTo(new Rejection(
                         RejectReason.WRONG_TARGET, "this is worker w2, not w3; the address is stale or wrong"));
     }
@@ -76,10 +76,10 @@ class HandshakeRulesTest {
         Optional<UUID> cluster = Optional.of(TestPeer.CLUSTER);
         UUID disk = new UUID(1, 1);
         Optional<PeerIdentity> present = Optional.of(in(cluster, disk, 5));
-        assertThat(answer(in(cluster, disk, 6), present)).isInstanceOf(Welcome.class);
-        assertThat(answer(in(cluster, disk, 5), present)).isInstanceOf(Welcome.class);
-        assertThat(reason(answer(in(cluster, disk, 4), present))).isEqualTo(RejectReason.DUPLICATE);
-        assertThat(reason(answer(in(cluster, new UUID(2, 2), 6), present))).isEqualTo(RejectReason.DUPLICATE);
+        assertThat(response(in(cluster, disk, 6), present)).isInstanceOf(Welcome.class);
+        assertThat(response(in(cluster, disk, 5), present)).isInstanceOf(Welcome.class);
+        assertThat(reason(response(in(cluster, disk, 4), present))).isEqualTo(RejectReason.DUPLICATE);
+        assertThat(reason(response(in(cluster, new UUID(2, 2), 6), present))).isEqualTo(RejectReason.DUPLICATE);
     }
 
     @Test

@@ -73,11 +73,11 @@ class TcpPeerLinksTest {
     @Test
     void aHundredThousandMessagesKeepTheirOrderInBothDirections() {
         int messages = 100_000;
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger request = new AtomicInteger();
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         w2.forgetMessages();
         w2.onRequest((from, payload) -> {
-            assertThat(payload).isEqualTo(number(asked.getAndIncrement()));
+            assertThat(payload).isEqualTo(number(request.getAndIncrement()));
             assertThat(w2.links().reply(from.id(), payload)).isTrue();
         });
         TestPeer w1 = peer("w1", NO_TICK_MILLIS).linkedTo(w2);

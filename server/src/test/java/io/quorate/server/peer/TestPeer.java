@@ -68,8 +68,8 @@ final class TestPeer implements PeerEvents {
     }
 
     /** Sets the request handler, which runs on the event loop. */
-    void onRequest(BiConsumer<PeerIdentity, Bytes> answer) {
-        onRequest = answer;
+    void onRequest(BiConsumer<PeerIdentity, Bytes> response) {
+        onRequest = response;
     }
 
     /** Stops recording messages, for tests that send very many. */

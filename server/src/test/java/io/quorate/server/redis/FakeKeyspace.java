@@ -87,7 +87,7 @@ final class FakeKeyspace implements WorkerService {
         return Optional.ofNullable(records.get(key)).filter(record -> !record.expiredAt(System.currentTimeMillis()));
     }
 
-    private void answer(Runnable step) {
+    private void response(Runnable step) {
         held.ifPresentOrElse(steps -> steps.addLast(step), step);
     }
 
@@ -95,7 +95,7 @@ final class FakeKeyspace implements WorkerService {
     public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
         writes.add(request);
         Outcome planned = nextWrites.pollFirst();
-        answer(() -> callback.accept(planned == null ? done(request) : planned));
+        response(() -> callback.accept(planned == null ? done(request) : planned));
     }
 
     private Outcome done(WriteRequest request) {
@@ -174,7 +174,7 @@ final class FakeKeyspace implements WorkerService {
     @Override
     public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {
         reads.add(request);
-        answer(() -> {
+        response(() -> {
             ReadOutcome.Served served =
                     new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));
             ReadOutcome outcome = nextRead.orElseGet(() -> current(request.key())

@@ -149,11 +149,11 @@ class KeyCommandsTest {
         int calls = 0;
         String cursor = "0";
         do {
-            List<String> answer =
+            List<String> response =
                     List.of(connection.call("SCAN " + cursor + " COUNT 7").split(" ", -1));
-            cursor = answer.get(2);
-            for (int i = 5; i < answer.size(); i += 2) {
-                assertThat(found.add(answer.get(i))).as(answer.get(i)).isTrue();
+            cursor = response.get(2);
+            for (int i = 5; i < response.size(); i += 2) {
+                assertThat(found.add(response.get(i))).as(response.get(i)).isTrue();
             }
             calls++;
         } while (!cursor.equals("0") && calls < 1_000);

@@ -143,7 +143,7 @@ class WorkerRedisTest {
         Deque<Runnable> steps = new ArrayDeque<>();
         cluster.held = Optional.of(steps);
         String commands = "SET a 1\r\nSET b 1\r\nSET c 1\r\nSET d 1\r\n".repeat(2);
-        String answers = "+OK\r\n".repeat(8);
+        String responses = "+OK\r\n".repeat(8);
         try (Socket first = connect();
                 Socket second = connect();
                 Socket third = connect()) {
@@ -161,7 +161,7 @@ class WorkerRedisTest {
                         }
                     }));
             for (Socket socket : List.of(first, second, third)) {
-                assertThat(receive(socket, answers.length())).isEqualTo(answers);
+                assertThat(receive(socket, responses.length())).isEqualTo(responses);
             }
             vertx.cancelTimer(pump);
             assertThat(cluster.writes).hasSize(24);
@@ -195,8 +195,8 @@ class WorkerRedisTest {
                 Socket second = connect()) {
             send(first, unfinished);
             send(second, unfinished);
-            String told = second.getInputStream().read() == '-' ? receiveAll(second) : "";
-            assertThat(told).isEqualTo("TRYAGAIN this worker receives more at once than it admits\r\n");
+            String reported = second.getInputStream().read() == '-' ? receiveAll(second) : "";
+            assertThat(reported).isEqualTo("TRYAGAIN this worker receives more at once than it admits\r\n");
         } catch (java.net.SocketTimeoutException e) {
             throw new AssertionError("neither connection was closed", e);
         }

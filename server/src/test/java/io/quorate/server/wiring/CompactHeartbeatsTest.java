@@ -29,15 +29,15 @@ class CompactHeartbeatsTest {
 
     private final List<Message> toController = new ArrayList<>();
     private final List<Message> toWorker = new ArrayList<>();
-    private final List<Heartbeat> heard = new ArrayList<>();
+    private final List<Heartbeat> received = new ArrayList<>();
     private boolean linked = true;
-    private HeartbeatResponse answer = heardAs(0, false);
+    private HeartbeatResponse response = heardAs(0, false);
 
     private final CompactHeartbeats worker = new CompactHeartbeats((_, message) -> linked && toController.add(message));
     private final IdleHeartbeats controller = new IdleHeartbeats(
             (heartbeat, callback) -> {
-                heard.add(heartbeat);
-                callback.accept(answer);
+                received.add(heartbeat);
+                callback.accept(response);
             },
             (_, message) -> toWorker.add(message));
 
@@ -90,7 +90,7 @@ class CompactHeartbeatsTest {
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
         controller.received(identity(5), (Message.IdleHeartbeat) toController.getLast());
 
-        assertThat(heard).containsExactly(heartbeat(2, List.of()));
+        assertThat(received).containsExactly(heartbeat(2, List.of()));
         assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
                 .isTrue();
         assertThat(worker.isInFlight()).isFalse();
@@ -109,7 +109,7 @@ class CompactHeartbeatsTest {
     void aControllerThatDoesNotKnowTheWorkerRequestsAnHttpHeartbeat() {
         controller.received(identity(5), new Message.IdleHeartbeat(9, 0, 7, 1_800));
 
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
         assertThat(toWorker).containsExactly(new Message.HeartbeatAck(9, false));
     }
 
@@ -119,14 +119,14 @@ class CompactHeartbeatsTest {
 
         controller.received(identity(6), new Message.IdleHeartbeat(2, 0, 7, 1_800));
 
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
         assertThat(toWorker).containsExactly(new Message.HeartbeatAck(2, false));
     }
 
     @Test
     void aResponseWithContentTriggersAnHttpHeartbeat() {
         requestAnswered(1);
-        answer = heardAs(2, true);
+        response = heardAs(2, true);
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
 
         controller.received(identity(5), (Message.IdleHeartbeat) toController.getLast());

@@ -62,13 +62,13 @@ class SecureLinksTest {
                 links, pipeline -> Subject.at(pipeline).map(Subject::toString).orElse("nobody"));
     }
 
-    private int process(SecureLinks links, Function<ChannelPipeline, String> answer) {
+    private int process(SecureLinks links, Function<ChannelPipeline, String> response) {
         HttpServer server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
                 .connectionHandler(connection -> links.offerHttp(((HttpServerConnection) connection)
                         .channelHandlerContext()
                         .pipeline()))
                 .requestHandler(request -> request.response()
-                        .end(answer.apply(((HttpServerConnection) request.connection())
+                        .end(response.apply(((HttpServerConnection) request.connection())
                                 .channelHandlerContext()
                                 .pipeline())));
         return server.listen(0, "127.0.0.1")
@@ -88,11 +88,11 @@ class SecureLinksTest {
 
     /** Sends a request on a new connection. */
     private String ask(NodeHttpClient upstream, String address) {
-        CompletableFuture<Result> answer = new CompletableFuture<>();
+        CompletableFuture<Result> response = new CompletableFuture<>();
         NodeHttpClient.Request request =
                 new NodeHttpClient.Request("GET", address, "/", Map.of("Connection", "close"), Bytes.EMPTY, 5_000);
-        vertx.runOnContext(_ -> upstream.send(request, answer::complete));
-        return switch (answer.orTimeout(20, TimeUnit.SECONDS).join()) {
+        vertx.runOnContext(_ -> upstream.send(request, response::complete));
+        return switch (response.orTimeout(20, TimeUnit.SECONDS).join()) {
             case Result.Response answered -> answered.body().asUtf8().orElseThrow();
             case Result.NotSent(String detail) -> detail;
             case Result.Lost(String detail) -> "lost: " + detail;

@@ -184,8 +184,8 @@ public final class Clients {
                                 () -> scheduleRetry(call)));
     }
 
-    public void onResponse(long requestId, ClientReply answer) {
-        switch (answer) {
+    public void onResponse(long requestId, ClientReply response) {
+        switch (response) {
             case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);

@@ -152,8 +152,8 @@ public final class Coverage {
         rareEvents.merge(rareEvent, 1L, Long::sum);
     }
 
-    void answered(DirectiveReply answer) {
-        if (answer instanceof DirectiveReply.Fenced done) {
+    void answered(DirectiveReply response) {
+        if (response instanceof DirectiveReply.Fenced done) {
             Fenced before = fenced.get(done.partition());
             if (before == null || before.term() < done.term()) {
                 before = new Fenced(done.term(), new HashSet<>());

@@ -7,7 +7,7 @@ import io.quorate.core.worker.WorkerCore;
 
 /** Receives the events of a simulated cluster on behalf of the clients, checks and fault injector. */
 public interface Observer {
-    default void onResponse(long requestId, ClientReply answer) {}
+    default void onResponse(long requestId, ClientReply response) {}
 
     default void onEntryWritten(int partition, Entry entry) {}
 

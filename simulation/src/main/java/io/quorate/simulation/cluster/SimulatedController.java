@@ -188,8 +188,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
 
     @Override
     public void receive(String from, Message message) {
-        if (message instanceof Message.DirectiveReplies answers) {
-            handle(new ControllerInput.RepliesArrived(from, answers.replies()));
+        if (message instanceof Message.DirectiveReplies responses) {
+            handle(new ControllerInput.RepliesArrived(from, responses.replies()));
         }
     }
 
@@ -221,10 +221,10 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
             case ControllerEffect.SendOrders send -> cluster.network.send(id, send.worker(), send.orders());
             case ControllerEffect.SendMap send ->
                 send.workers().forEach(worker -> cluster.network.send(id, worker, new Message.MapChanged(send.map())));
-            case ControllerEffect.HeartbeatReply answer -> {
-                Consumer<HeartbeatResponse> waiting = heartbeats.remove(answer.requestId());
+            case ControllerEffect.HeartbeatReply response -> {
+                Consumer<HeartbeatResponse> waiting = heartbeats.remove(response.requestId());
                 if (waiting != null) {
-                    waiting.accept(answer.answer());
+                    waiting.accept(response.answer());
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);

@@ -176,9 +176,9 @@ public final class SimulatedControllers {
     }
 
     private static SortedMap<String, Software> releasesOf(
-            List<SimulatedController> asked, Function<SimulatedController, Software> answer) {
+            List<SimulatedController> request, Function<SimulatedController, Software> response) {
         SortedMap<String, Software> releases = new TreeMap<>();
-        asked.forEach(each -> releases.put(each.id, answer.apply(each)));
+        request.forEach(each -> releases.put(each.id, response.apply(each)));
         return releases;
     }
 

@@ -102,7 +102,7 @@ final class SimulatedHeartbeats {
             Heartbeat heartbeat = heartbeat(core);
             long epoch = processEpoch;
             long number = sequence;
-            exchange(controller.get(), heartbeat, answer -> onResponse(epoch, number, answer));
+            exchange(controller.get(), heartbeat, response -> onResponse(epoch, number, response));
             time.after(TIMEOUT_NANOS, () -> onTimeout(epoch, number));
         });
     }
@@ -112,7 +112,7 @@ final class SimulatedHeartbeats {
         if (cluster.network.reaches(worker.id, controller.id)) {
             Consumer<HeartbeatResponse> back = cluster.network.isCut(controller.id, worker.id)
                     ? _ -> {}
-                    : answer -> deliver(controller.id, worker.id, () -> callback.accept(answer));
+                    : response -> deliver(controller.id, worker.id, () -> callback.accept(response));
             deliver(worker.id, controller.id, () -> controller.heartbeat(heartbeat, back));
         }
     }
@@ -152,22 +152,22 @@ final class SimulatedHeartbeats {
                 worker.watermark(core));
     }
 
-    private void onResponse(long epoch, long number, HeartbeatResponse answer) {
+    private void onResponse(long epoch, long number, HeartbeatResponse response) {
         if (epoch != processEpoch || number != sequence || !inFlight) {
             return;
         }
         inFlight = false;
-        if (!(answer instanceof HeartbeatResponse.Accepted)) {
+        if (!(response instanceof HeartbeatResponse.Accepted)) {
             worker.core().ifPresent(WorkerCore::reportsLost);
         }
-        switch (answer) {
-            case HeartbeatResponse.Accepted heard -> {
-                full = heard.fullReportWanted();
-                clusterId = Optional.of(heard.cluster());
-                worker.core().ifPresent(core -> core.level(heard.level()));
+        switch (response) {
+            case HeartbeatResponse.Accepted received -> {
+                full = received.fullReportWanted();
+                clusterId = Optional.of(received.cluster());
+                worker.core().ifPresent(core -> core.level(received.level()));
                 sendAgain |= !worker.isConfirmed();
                 worker.registered();
-                heard.map().ifPresent(worker::map);
+                received.map().ifPresent(worker::map);
             }
             case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
             case HeartbeatResponse.Rejected refused -> onRejected(refused);

@@ -416,9 +416,10 @@ public final class SimulatedWorker {
                 cluster.network.send(id, send.worker(), new Message.ReplicationRequests(List.of(send.request())));
             case Effect.SendReply send ->
                 cluster.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
-            case Effect.ReplyToController answer -> {
-                cluster.coverage().answered(answer.answer());
-                cluster.network.send(id, answer.controller(), new Message.DirectiveReplies(List.of(answer.answer())));
+            case Effect.ReplyToController response -> {
+                cluster.coverage().answered(response.answer());
+                cluster.network.send(
+                        id, response.controller(), new Message.DirectiveReplies(List.of(response.answer())));
             }
             case Effect.SendForward forward ->
                 cluster.network.send(id, forward.worker(), new Message.Forward(forward.request()));

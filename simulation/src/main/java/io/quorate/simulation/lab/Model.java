@@ -26,7 +26,7 @@ interface Model {
     default void linkRepaired(String from, String to) {}
 
     /** Sends a call to a worker that is not down. The callback runs at most once. */
-    void submit(String worker, Call call, Consumer<Result> answer);
+    void submit(String worker, Call call, Consumer<Result> response);
 
     void watch(String worker);
 

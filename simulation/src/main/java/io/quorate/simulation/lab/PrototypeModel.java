@@ -132,17 +132,17 @@ final class PrototypeModel implements Model {
 
     /** The prototype has no atomic add, so it reads the value and writes the sum. */
     @Override
-    public void submit(String id, Call call, Consumer<Result> answer) {
+    public void submit(String id, Call call, Consumer<Result> response) {
         PrototypeWorker worker = worker(id);
         worker.submit(() -> {
             switch (call) {
-                case Call.Put put -> write(worker, put.value(), Optional.empty(), answer);
+                case Call.Put put -> write(worker, put.value(), Optional.empty(), response);
                 case Call.Add add ->
                     read(worker, found -> {
                         long total = Long.parseLong(found.orElse("0")) + add.amount();
-                        write(worker, Long.toString(total), Optional.of(total), answer);
+                        write(worker, Long.toString(total), Optional.of(total), response);
                     });
-                default -> read(worker, found -> answer.accept(new Result.ReadValue(found, Optional.empty())));
+                default -> read(worker, found -> response.accept(new Result.ReadValue(found, Optional.empty())));
             }
         });
     }
@@ -156,13 +156,13 @@ final class PrototypeModel implements Model {
         }
     }
 
-    private void write(PrototypeWorker worker, String value, Optional<Long> total, Consumer<Result> answer) {
+    private void write(PrototypeWorker worker, String value, Optional<Long> total, Consumer<Result> response) {
         recording.explain(worker.id, "", worker.id + " sends a=" + value + " to the replicas, without retries.");
         Set<String> acknowledged = new HashSet<>();
         for (String id : worker.replicas) {
             Runnable count = worker.whileAlive(() -> {
                 if (acknowledged.add(id) && acknowledged.size() == WRITE_QUORUM) {
-                    answer.accept(new Result.Applied(Optional.empty(), Optional.empty(), total));
+                    response.accept(new Result.Applied(Optional.empty(), Optional.empty(), total));
                 }
             });
             if (id.equals(worker.id)) {

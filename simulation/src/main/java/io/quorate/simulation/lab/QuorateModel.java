@@ -156,8 +156,8 @@ final class QuorateModel implements Model, Observer {
     }
 
     /** Omits revisions, so that the checker uses only what the user sees, as it does for the prototype. */
-    private static Result result(ClientReply answer) {
-        return switch (answer) {
+    private static Result result(ClientReply response) {
+        return switch (response) {
             case ClientReply.Written(Outcome.Applied done) ->
                 new Result.Applied(
                         Optional.empty(),
@@ -180,8 +180,8 @@ final class QuorateModel implements Model, Observer {
         request(
                 worker,
                 new ClientRequest.Watch(new WatchRequest(0, NAME, watched, 0, WatchRequest.MAX_BYTES, WATCH_MILLIS)),
-                answer -> {
-                    if (answer instanceof ClientReply.Watched(WatchOutcome.Changes changes)) {
+                response -> {
+                    if (response instanceof ClientReply.Watched(WatchOutcome.Changes changes)) {
                         deliver(worker, changes);
                         watchLater(requestId, worker, 2 * links.nanos(worker, Recording.CLIENT));
                     }
@@ -214,13 +214,13 @@ final class QuorateModel implements Model, Observer {
         }
     }
 
-    private void request(String worker, ClientRequest request, Consumer<ClientReply> answer) {
-        waiting.put(++lastRequestId, answer);
+    private void request(String worker, ClientRequest request, Consumer<ClientReply> response) {
+        waiting.put(++lastRequestId, response);
         cluster.worker(worker).request(lastRequestId, request, TIMEOUT_NANOS);
     }
 
     @Override
-    public void onResponse(long requestId, ClientReply answer) {
-        Optional.ofNullable(waiting.remove(requestId)).ifPresent(caller -> caller.accept(answer));
+    public void onResponse(long requestId, ClientReply response) {
+        Optional.ofNullable(waiting.remove(requestId)).ifPresent(caller -> caller.accept(response));
     }
 }

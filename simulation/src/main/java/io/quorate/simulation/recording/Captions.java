@@ -125,8 +125,8 @@ public final class Captions {
         };
     }
 
-    private static String report(DirectiveReply answer) {
-        return switch (answer) {
+    private static String report(DirectiveReply response) {
+        return switch (response) {
             case DirectiveReply.Fenced fenced -> "log ends at #" + fenced.last().index();
             case DirectiveReply.TermTooOld old -> "rejected: term " + old.term();
             case DirectiveReply.LeaseReleased _, DirectiveReply.NotHeld _ -> "";
@@ -145,8 +145,8 @@ public final class Captions {
         return request instanceof ClientRequest.Watch ? "" : request.describe();
     }
 
-    static Answer answer(ClientReply answer) {
-        return switch (answer) {
+    static Answer answer(ClientReply response) {
+        return switch (response) {
             case ClientReply.Written(Outcome.Applied _), ClientReply.Scanned(ScanOutcome.Page _) -> Answer.done("ok");
             case ClientReply.Written(Outcome.Unknown _) -> Answer.UNKNOWN;
             case ClientReply.Read(ReadOutcome.Found found) ->

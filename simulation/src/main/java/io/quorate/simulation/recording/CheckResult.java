@@ -63,12 +63,12 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> 
     }
 
     private static String describe(Operation call) {
-        String answer = Captions.answer(call.key(), call.result()).text();
+        String response = Captions.answer(call.key(), call.result()).text();
         return call.client()
                 + switch (call.call()) {
                     case Call.Put put -> " acknowledged " + call.key() + "=" + put.value();
-                    case Call.Add add -> " added " + add.amount() + " and got " + answer;
-                    default -> " returned " + answer;
+                    case Call.Add add -> " added " + add.amount() + " and got " + response;
+                    default -> " returned " + response;
                 };
     }
 

@@ -100,7 +100,7 @@ public final class PartitionRecorder implements Consumer<Event> {
         return label;
     }
 
-    private void recordMessage(String from, String to, String label, Delivery fate) {
-        recording.messageSent(from, to, label, (cluster.network.lagMicros(from, to) + NOMINAL_MICROS) * 1_000, fate);
+    private void recordMessage(String from, String to, String label, Delivery outcome) {
+        recording.messageSent(from, to, label, (cluster.network.lagMicros(from, to) + NOMINAL_MICROS) * 1_000, outcome);
     }
 }

@@ -89,9 +89,9 @@ public final class RecordingBuilder {
      *
      * @param label empty for routine messages such as heartbeats
      */
-    public int messageSent(String from, String to, String label, long nanos, Flight.Delivery fate) {
-        boolean routine = label.isEmpty() || !seen.add(from + to + label + fate);
-        return add(flights, new Flight(now(), after(nanos), from, to, label, routine, fate));
+    public int messageSent(String from, String to, String label, long nanos, Flight.Delivery outcome) {
+        boolean routine = label.isEmpty() || !seen.add(from + to + label + outcome);
+        return add(flights, new Flight(now(), after(nanos), from, to, label, routine, outcome));
     }
 
     public void messageDropped(int flight) {
@@ -113,9 +113,9 @@ public final class RecordingBuilder {
         return add(calls, new ClientCall(now(), Recording.NEVER, worker, text, Answer.UNKNOWN));
     }
 
-    public void answer(int call, Answer answer) {
+    public void answer(int call, Answer response) {
         ClientCall was = calls.get(call);
-        calls.set(call, new ClientCall(was.at(), now(), was.worker(), was.text(), answer));
+        calls.set(call, new ClientCall(was.at(), now(), was.worker(), was.text(), response));
     }
 
     /** Adds a remark on a protocol step, unless it is a repeat. */

@@ -36,7 +36,7 @@ class LessonTest {
                     .toList();
         }
 
-        String answers() {
+        String responses() {
             return film.calls().stream().map(call -> call.answer().text()).collect(Collectors.joining(" "))
                     + film.verdict()
                             .breach()
@@ -65,8 +65,8 @@ class LessonTest {
         Played played = new Played(
                 new Side(shown.films().getFirst(), shown.stops()),
                 new Side(shown.films().getLast(), shown.stops()));
-        assertThat(played.quorate().answers()).matches(ofQuorate);
-        assertThat(played.beside().answers()).matches(ofBeside);
+        assertThat(played.quorate().responses()).matches(ofQuorate);
+        assertThat(played.beside().responses()).matches(ofBeside);
         assertThat(played.quorate().film().halted()).isEmpty();
         assertThat(shown.stops()).as("every lesson asks a question").anyMatch(stop -> stop.right() >= 0);
         return played;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.torture.cluster.ControllerView;
-import io.quorate.acceptance.torture.cluster.Standing;
+import io.quorate.acceptance.torture.cluster.PartitionHealth;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
@@ -27,13 +27,14 @@ public final class FinalCheck {
     private static final int MAX_DIFFERENCES = 20;
 
     private final KvClient kv;
-    private final Journal journal;
+    private final HistoryRecorder journal;
     private final TorturedCluster cluster;
     private final ControllerView view;
     private final Violations findings;
-    private volatile Standing standing = Standing.UNKNOWN;
+    private volatile PartitionHealth standing = PartitionHealth.UNKNOWN;
 
-    public FinalCheck(KvClient kv, Journal journal, TorturedCluster cluster, ControllerView view, Violations findings) {
+    public FinalCheck(
+            KvClient kv, HistoryRecorder journal, TorturedCluster cluster, ControllerView view, Violations findings) {
         this.kv = kv;
         this.journal = journal;
         this.cluster = cluster;
@@ -47,7 +48,7 @@ public final class FinalCheck {
      * @param firstClient the first unused client number
      */
     public void run(Collection<String> keys, int firstClient) {
-        standing = view.standing();
+        standing = view.partitionHealth();
         List<List<String>> shares = new ArrayList<>();
         for (int reader = 0; reader < READERS; reader++) {
             shares.add(new ArrayList<>());
@@ -89,20 +90,20 @@ public final class FinalCheck {
     private Optional<String> difference(int client, String key) {
         String[] wrong = {""};
         ControllerView.await(KEY_LIMIT, () -> {
-            wrong[0] = wrongNow(client, key);
+            wrong[0] = currentDifference(client, key);
             if (!wrong[0].isEmpty()) {
                 // A replica may have moved meanwhile.
-                standing = view.standing();
+                standing = view.partitionHealth();
             }
             return wrong[0].isEmpty();
         });
         return Optional.of(wrong[0]).filter(each -> !each.isEmpty());
     }
 
-    private String wrongNow(int client, String key) {
+    private String currentDifference(int client, String key) {
         List<String> workers = cluster.workerIds();
-        String asked = workers.get(Math.floorMod(key.hashCode(), workers.size()));
-        Operation read = journal.call(kv, client, asked, key, new Call.Read());
+        String request = workers.get(Math.floorMod(key.hashCode(), workers.size()));
+        Operation read = journal.call(kv, client, request, key, new Call.Read());
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
             return key + " cannot be read although the cluster is healthy";
         }

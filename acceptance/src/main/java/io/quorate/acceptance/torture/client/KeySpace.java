@@ -26,7 +26,7 @@ final class KeySpace {
     private static final int MAX_UNKNOWN = 8;
     private static final int COUNTED_EVERY = 8;
 
-    private final AtomicReferenceArray<Use> slots = new AtomicReferenceArray<>(SLOTS);
+    private final AtomicReferenceArray<ActiveKey> slots = new AtomicReferenceArray<>(SLOTS);
     private final Set<String> all = ConcurrentHashMap.newKeySet();
 
     KeySpace() {
@@ -36,7 +36,7 @@ final class KeySpace {
     }
 
     /** One key in use. */
-    static final class Use {
+    static final class ActiveKey {
         private final String key;
         private final int slot;
         private final int generation;
@@ -44,7 +44,7 @@ final class KeySpace {
         private final AtomicInteger unknown = new AtomicInteger();
         private volatile Version lastSeen = new Version.Absent();
 
-        private Use(String key, int slot, int generation) {
+        private ActiveKey(String key, int slot, int generation) {
             this.key = key;
             this.slot = slot;
             this.generation = generation;
@@ -82,19 +82,19 @@ final class KeySpace {
         }
     }
 
-    private Use use(int slot, int generation) {
+    private ActiveKey use(int slot, int generation) {
         String key = "t/" + slot + "/" + generation;
         all.add(key);
-        return new Use(key, slot, generation);
+        return new ActiveKey(key, slot, generation);
     }
 
     /** Picks the key for the next operation: a hot key half of the time. */
-    Use pick(SplittableRandom random) {
+    ActiveKey pick(SplittableRandom random) {
         return slots.get(random.nextInt(random.nextBoolean() ? HOT_SLOTS : SLOTS));
     }
 
     /** Counts a completed operation, and retires the key when it reaches a limit. */
-    void ended(Use use, Result result) {
+    void ended(ActiveKey use, Result result) {
         int unknown = result instanceof Result.Unknown ? use.unknown.incrementAndGet() : use.unknown.get();
         if (use.calls.incrementAndGet() >= MAX_CALLS || unknown >= MAX_UNKNOWN) {
             if (slots.get(use.slot) == use) {

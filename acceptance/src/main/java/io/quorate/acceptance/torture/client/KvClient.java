@@ -30,14 +30,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** Sends operations to workers over HTTP and maps each response to the outcome that it guarantees. Thread-safe. */
 public final class KvClient {
     /** A live worker responds within its REQUEST_TIMEOUT of 2 s. */
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
-    private static final Set<Integer> FORESEEN = Set.of(200, 201, 204, 404, 412, 421, 503, 504, 507);
+    private static final Set<Integer> EXPECTED_STATUSES = Set.of(200, 201, 204, 404, 412, 421, 503, 504, 507);
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final UnaryOperator<String> addresses;
     private final HttpClient http;
-    private final Map<String, LongAdder> unforeseen = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> unexpectedResponses = new ConcurrentHashMap<>();
 
     /** @param addresses the HTTP address of each worker */
     public KvClient(UnaryOperator<String> addresses, HttpClient http) {
@@ -55,24 +55,25 @@ public final class KvClient {
      * been tried.
      */
     Result callOnce(List<String> workers, String key, Call call) {
-        Optional<String> name = Optional.of(UUID.randomUUID().toString());
-        Result result = call(workers.getFirst(), key, call, name);
+        Optional<String> idempotencyKey = Optional.of(UUID.randomUUID().toString());
+        Result result = call(workers.getFirst(), key, call, idempotencyKey);
         boolean open = result instanceof Result.Unknown;
         for (String worker : workers.subList(1, workers.size())) {
             if (!open) {
                 return result;
             }
-            result = call(worker, key, call, name);
+            result = call(worker, key, call, idempotencyKey);
             open = result instanceof Result.Unknown || result instanceof Result.NotApplied;
         }
         return open ? new Result.Unknown() : result;
     }
 
-    private Result call(String worker, String key, Call call, Optional<String> name) {
+    private Result call(String worker, String key, Call call, Optional<String> idempotencyKey) {
         try {
-            HttpResponse<String> answer = http.send(request(worker, key, call, name), BodyHandlers.ofString());
-            note(answer);
-            return call instanceof Call.Read ? ofRead(answer) : ofWrite(answer, call);
+            HttpResponse<String> response =
+                    http.send(request(worker, key, call, idempotencyKey), BodyHandlers.ofString());
+            recordIfUnexpected(response);
+            return call instanceof Call.Read ? ofRead(response) : ofWrite(response, call);
         } catch (ConnectException | HttpConnectTimeoutException neverSent) {
             return new Result.NotApplied();
         } catch (IOException unanswered) {
@@ -83,9 +84,9 @@ public final class KvClient {
         }
     }
 
-    private HttpRequest request(String worker, String key, Call call, Optional<String> name) {
+    private HttpRequest request(String worker, String key, Call call, Optional<String> idempotencyKey) {
         HttpRequest.Builder to = to(worker, key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
-        name.ifPresent(text -> to.header("Idempotency-Key", text));
+        idempotencyKey.ifPresent(text -> to.header("Idempotency-Key", text));
         return switch (call) {
             case Call.Read() ->
                 to.header("Accept", "application/octet-stream").GET().build();
@@ -114,66 +115,66 @@ public final class KvClient {
     private HttpRequest.Builder to(String worker, String key, String query) {
         String encoded = URLEncoder.encode(key, StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(URI.create(addresses.apply(worker) + "/kv/" + encoded + query))
-                .timeout(ANSWER_LIMIT);
+                .timeout(RESPONSE_TIMEOUT);
     }
 
-    private void note(HttpResponse<String> answer) {
-        if (!FORESEEN.contains(answer.statusCode())) {
-            String text = answer.request().method() + " " + answer.statusCode() + " " + answer.body();
-            unforeseen.computeIfAbsent(text, _ -> new LongAdder()).increment();
+    private void recordIfUnexpected(HttpResponse<String> response) {
+        if (!EXPECTED_STATUSES.contains(response.statusCode())) {
+            String text = response.request().method() + " " + response.statusCode() + " " + response.body();
+            unexpectedResponses.computeIfAbsent(text, _ -> new LongAdder()).increment();
         }
     }
 
     /** Returns the counts of responses that a well-formed request must never receive. */
-    public Map<String, LongAdder> unforeseen() {
-        return Map.copyOf(unforeseen);
+    public Map<String, LongAdder> unexpectedResponses() {
+        return Map.copyOf(unexpectedResponses);
     }
 
-    private static Result ofRead(HttpResponse<String> answer) {
-        return switch (answer.statusCode()) {
-            case 200 -> new Result.ReadValue(Optional.of(answer.body()), revision(answer, "Quorate-Revision"));
+    private static Result ofRead(HttpResponse<String> response) {
+        return switch (response.statusCode()) {
+            case 200 -> new Result.ReadValue(Optional.of(response.body()), revision(response, "Quorate-Revision"));
             case 404 -> new Result.ReadValue(Optional.empty(), Optional.empty());
             default -> new Result.Unknown();
         };
     }
 
-    private static Result ofWrite(HttpResponse<String> answer, Call call) {
-        return switch (answer.statusCode()) {
-            case 200 -> applied(answer, Optional.of(true), total(answer, call));
-            case 201 -> applied(answer, Optional.of(false), total(answer, call));
+    private static Result ofWrite(HttpResponse<String> response, Call call) {
+        return switch (response.statusCode()) {
+            case 200 -> applied(response, Optional.of(true), total(response, call));
+            case 201 -> applied(response, Optional.of(false), total(response, call));
             case 204 ->
                 applied(
-                        answer,
-                        answer.headers().firstValue("Quorate-Existed").map(Boolean::parseBoolean),
+                        response,
+                        response.headers().firstValue("Quorate-Existed").map(Boolean::parseBoolean),
                         Optional.empty());
             case 412 ->
                 new Result.ConditionFailed(
-                        revision(answer, "ETag").<Version>map(Version.At::new).orElseGet(Version.Absent::new));
-            default -> outcome(answer.body()).equals("not_applied") ? new Result.NotApplied() : new Result.Unknown();
+                        revision(response, "ETag").<Version>map(Version.At::new).orElseGet(Version.Absent::new));
+            default -> outcome(response.body()).equals("not_applied") ? new Result.NotApplied() : new Result.Unknown();
         };
     }
 
-    private static Result applied(HttpResponse<String> answer, Optional<Boolean> existed, Optional<Long> total) {
-        return new Result.Applied(revision(answer, "Quorate-Revision"), existed, total);
+    private static Result applied(HttpResponse<String> response, Optional<Boolean> existed, Optional<Long> total) {
+        return new Result.Applied(revision(response, "Quorate-Revision"), existed, total);
     }
 
-    private static Optional<Long> total(HttpResponse<String> answer, Call call) {
+    private static Optional<Long> total(HttpResponse<String> response, Call call) {
         return call instanceof Call.Add
-                ? Optional.of(Long.parseLong(member(answer.body(), "value")))
+                ? Optional.of(Long.parseLong(member(response.body(), "value")))
                 : Optional.empty();
     }
 
-    private static Optional<Revision> revision(HttpResponse<String> answer, String header) {
-        return answer.headers().firstValue(header).flatMap(text -> Revision.parse(text.replace("\"", "")));
+    private static Optional<Revision> revision(HttpResponse<String> response, String header) {
+        return response.headers().firstValue(header).flatMap(text -> Revision.parse(text.replace("\"", "")));
     }
 
     private static String outcome(String problem) {
         return member(problem, "outcome");
     }
 
-    private static String member(String body, String name) {
+    private static String member(String body, String idempotencyKey) {
         try {
-            return MAPPER.readTree(body).path(name).asString("");
+            return MAPPER.readTree(body).path(idempotencyKey).asString("");
         } catch (JacksonException noJson) {
             return "";
         }

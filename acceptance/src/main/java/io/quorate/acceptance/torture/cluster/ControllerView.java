@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Queries the controllers for the state of the cluster. Thread-safe. */
 public final class ControllerView {
-    private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 100;
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -32,12 +32,12 @@ public final class ControllerView {
     }
 
     /** Returns the partition status from the first controller that responds. */
-    public Standing standing() {
+    public PartitionHealth partitionHealth() {
         return cluster.controllerIds().stream()
                 .flatMap(id -> get(id, "/partitions").stream())
                 .findFirst()
-                .map(document -> Standing.of(document, cluster.partitions()))
-                .orElse(Standing.UNKNOWN);
+                .map(document -> PartitionHealth.of(document, cluster.partitions()))
+                .orElse(PartitionHealth.UNKNOWN);
     }
 
     /** Returns the active controller, if it is reachable. Standby controllers forward the request. */
@@ -58,7 +58,7 @@ public final class ControllerView {
     }
 
     /** Returns the time of the newest restore point, if a controller reports one. */
-    public Optional<Instant> newestMoment() {
+    public Optional<Instant> newestRestorePoint() {
         return cluster.controllerIds().stream()
                 .flatMap(id -> get(id, "/admin/backup").stream())
                 .findFirst()
@@ -92,9 +92,9 @@ public final class ControllerView {
     String awaitWhole(Duration limit, int workersWanted) {
         String[] missing = {""};
         await(limit, () -> {
-            Standing now = standing();
-            int up = now.isWhole() ? workersUp() : 0;
-            missing[0] = now.isWhole() && up < workersWanted ? up + " workers are up" : now.missing();
+            PartitionHealth now = partitionHealth();
+            int up = now.isHealthy() ? workersUp() : 0;
+            missing[0] = now.isHealthy() && up < workersWanted ? up + " workers are up" : now.missing();
             return missing[0].isEmpty();
         });
         return missing[0];
@@ -116,13 +116,13 @@ public final class ControllerView {
     }
 
     private HttpRequest.Builder to(String id, String path) {
-        return HttpRequest.newBuilder(URI.create(cluster.address(id) + path)).timeout(ASK_LIMIT);
+        return HttpRequest.newBuilder(URI.create(cluster.address(id) + path)).timeout(REQUEST_TIMEOUT);
     }
 
     private Optional<JsonNode> send(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> answer = http.send(request.build(), BodyHandlers.ofString());
-            return answer.statusCode() == 200 ? Optional.of(MAPPER.readTree(answer.body())) : Optional.empty();
+            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+            return response.statusCode() == 200 ? Optional.of(MAPPER.readTree(response.body())) : Optional.empty();
         } catch (IOException | JacksonException unanswered) {
             return Optional.empty();
         } catch (InterruptedException e) {

@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
  * The parameters of a torture run.
  *
  * @param seed determines the faults, their targets, order and duration, and the client operations
- * @param storm the duration of fault injection, excluding startup, healing and verification
+ * @param faultDuration the duration of fault injection, excluding startup, healing and verification
  * @param clients the number of concurrent clients
- * @param folder the cluster directory; data of an earlier run is deleted
+ * @param directory the cluster directory; data of an earlier run is deleted
  * @param history the history file
  * @param faults the enabled fault types
  * @param workers at least 4, so that replicas can be replaced
@@ -24,11 +24,11 @@ import java.util.stream.IntStream;
  */
 public record RunPlan(
         long seed,
-        Duration storm,
+        Duration faultDuration,
         int clients,
-        Path folder,
+        Path directory,
         Path history,
-        Set<StrikeKind> faults,
+        Set<FaultType> faults,
         int workers,
         int controllers,
         int partitions,
@@ -40,7 +40,7 @@ public record RunPlan(
     }
 
     public Path backupTarget() {
-        return folder.resolve("backup");
+        return directory.resolve("backup");
     }
 
     List<String> workerIds() {

@@ -26,27 +26,27 @@ import java.util.function.Consumer;
 
 /** The certificates and administrator of a secure run, and its changes of the security mode. */
 public final class SecureRun {
-    private static final Duration LIFE = Duration.ofDays(30);
+    private static final Duration VALIDITY = Duration.ofDays(30);
     private static final String PASSWORD = "of the run";
     private static final long PAUSE_MILLIS = 500;
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
     /** The sequence of security modes: on, off, and on again. */
-    private static final List<String> MOVES = List.of("optional", "required", "optional", "off", "required");
+    private static final List<String> MODES = List.of("optional", "required", "optional", "off", "required");
 
-    private final Path folder;
+    private final Path directory;
     private final CertificateAuthority authority;
 
-    private SecureRun(Path folder, CertificateAuthority authority) {
-        this.folder = folder;
+    private SecureRun(Path directory, CertificateAuthority authority) {
+        this.directory = directory;
         this.authority = authority;
     }
 
-    static SecureRun in(Path folder) {
+    static SecureRun in(Path directory) {
         try {
-            Files.createDirectories(folder);
-            Files.writeString(folder.resolve("password"), PASSWORD);
-            return new SecureRun(folder, CertificateAuthority.create("torture", LIFE));
+            Files.createDirectories(directory);
+            Files.writeString(directory.resolve("password"), PASSWORD);
+            return new SecureRun(directory, CertificateAuthority.create("torture", VALIDITY));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
@@ -55,7 +55,7 @@ public final class SecureRun {
     /** Issues a node's certificate and returns its security settings. */
     Map<Setting, String> certify(String id, String host) {
         boolean isWorker = id.startsWith("w");
-        Path own = folder.resolve(id);
+        Path own = directory.resolve(id);
         try {
             new PemDirectory(own)
                     .write(
@@ -63,21 +63,22 @@ public final class SecureRun {
                             authority.issue(
                                     new Subject(isWorker ? Subject.Kind.WORKER : Subject.Kind.CONTROLLER, id),
                                     List.of(host),
-                                    LIFE));
+                                    VALIDITY));
         } catch (GeneralSecurityException | InvalidCertificateException e) {
             throw new IllegalStateException(e);
         }
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.TLS_DIR, own.toString());
         if (!isWorker) {
-            settings.put(Setting.ADMIN_PASSWORD_FILE, folder.resolve("password").toString());
+            settings.put(
+                    Setting.ADMIN_PASSWORD_FILE, directory.resolve("password").toString());
         }
         return settings;
     }
 
     /** Configures a client to trust the CA and to authenticate as the administrator. */
-    public HttpClient.Builder signedIn(HttpClient.Builder client) {
-        return client.sslContext(CaCertificates.trusted(folder.resolve("c1").resolve("ca.crt")))
+    public HttpClient.Builder authenticated(HttpClient.Builder client) {
+        return client.sslContext(CaCertificates.trusted(directory.resolve("c1").resolve("ca.crt")))
                 .authenticator(new Authenticator() {
                     @Override
                     protected PasswordAuthentication getPasswordAuthentication() {
@@ -87,10 +88,10 @@ public final class SecureRun {
     }
 
     /** Steps through the security modes under load, spread evenly over the given duration. */
-    public void move(TorturedCluster cluster, HttpClient http, Duration howLong, Consumer<String> events) {
-        for (int move = 0; move < MOVES.size(); move++) {
-            Pause.millis(howLong.toMillis() / (MOVES.size() + 1));
-            String security = MOVES.get(move);
+    public void switchModes(TorturedCluster cluster, HttpClient http, Duration howLong, Consumer<String> events) {
+        for (int move = 0; move < MODES.size(); move++) {
+            Pause.millis(howLong.toMillis() / (MODES.size() + 1));
+            String security = MODES.get(move);
             boolean moved =
                     ControllerView.await(howLong, () -> Pause.millis(PAUSE_MILLIS) && isSet(cluster, http, security));
             events.accept("security is " + (moved ? "" : "not ") + security);
@@ -104,7 +105,7 @@ public final class SecureRun {
     private static boolean isSet(String controller, HttpClient http, String security) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(controller + "/admin/settings"))
                 .header("Content-Type", "application/json")
-                .timeout(ANSWER_LIMIT)
+                .timeout(RESPONSE_TIMEOUT)
                 .POST(BodyPublishers.ofString("{\"security\":\"" + security + "\"}"))
                 .build();
         try {

@@ -31,36 +31,36 @@ public final class TorturedCluster implements AutoCloseable {
     private final Network network;
     private final Optional<String> onSmallDisk;
     private final Optional<SecureRun> secure;
-    private final Map<String, TorturedPart> parts = new LinkedHashMap<>();
+    private final Map<String, NodeUnderTest> nodes = new LinkedHashMap<>();
 
     /**
      * @param onSmallDisk the worker whose data is under {@link #smallDisk}
-     * @param endedByItself called when a process exits unexpectedly
+     * @param onUnexpectedExit called when a process exits unexpectedly
      */
-    TorturedCluster(RunPlan plan, Network network, Optional<String> onSmallDisk, Consumer<String> endedByItself) {
+    TorturedCluster(RunPlan plan, Network network, Optional<String> onSmallDisk, Consumer<String> onUnexpectedExit) {
         this.plan = plan;
         this.network = network;
         this.onSmallDisk = onSmallDisk;
-        this.secure = plan.secure() ? Optional.of(SecureRun.in(plan.folder().resolve("tls"))) : Optional.empty();
+        this.secure = plan.secure() ? Optional.of(SecureRun.in(plan.directory().resolve("tls"))) : Optional.empty();
         Stream.concat(plan.controllerIds().stream(), plan.workerIds().stream()).forEach(id -> {
             List<String> command = network.inside(
                     id,
-                    ChildCommand.of(partPlan(id), flags(id), plan.workerIds().size()));
-            parts.put(id, new TorturedPart(id, plan.folder().resolve(id), data(id), command, endedByItself));
+                    ChildCommand.of(nodePlan(id), flags(id), plan.workerIds().size()));
+            nodes.put(id, new NodeUnderTest(id, plan.directory().resolve(id), data(id), command, onUnexpectedExit));
         });
     }
 
     /** Where the file system of a worker with a small disk is mounted. */
     static Path smallDisk(RunPlan plan, String id) {
-        return plan.folder().resolve(id).resolve("disk");
+        return plan.directory().resolve(id).resolve("disk");
     }
 
     private Path data(String id) {
         boolean small = onSmallDisk.filter(id::equals).isPresent();
-        return (small ? smallDisk(plan, id) : plan.folder().resolve(id)).resolve("data");
+        return (small ? smallDisk(plan, id) : plan.directory().resolve(id)).resolve("data");
     }
 
-    private NodePlan partPlan(String id) {
+    private NodePlan nodePlan(String id) {
         int number = Integer.parseInt(id.substring(1));
         boolean worker = id.startsWith("w");
         int http = worker ? plan.port() + number : plan.port() + (number - 1) * CONTROLLER_STEP;
@@ -68,16 +68,16 @@ public final class TorturedCluster implements AutoCloseable {
     }
 
     private Map<Setting, String> flags(String id) {
-        NodePlan part = partPlan(id);
+        NodePlan node = nodePlan(id);
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.ID, id);
         flags.put(Setting.HOST, network.host(id));
         secure.ifPresent(run -> flags.putAll(run.certify(id, network.host(id))));
         flags.put(Setting.ADDRESS, advertised(id));
-        flags.put(Setting.PORT, Integer.toString(part.httpPort()));
-        flags.put(Setting.PEER_PORT, Integer.toString(part.peerPort()));
+        flags.put(Setting.PORT, Integer.toString(node.httpPort()));
+        flags.put(Setting.PEER_PORT, Integer.toString(node.peerPort()));
         flags.put(Setting.DATA_DIR, data(id).toString());
-        if (part.isWorker()) {
+        if (node.isWorker()) {
             flags.put(
                     Setting.CONTROLLER_ADDRESSES,
                     plan.controllerIds().stream().map(this::advertised).collect(Collectors.joining(",")));
@@ -97,9 +97,9 @@ public final class TorturedCluster implements AutoCloseable {
         return plan.controllers() == 1
                 ? Optional.empty()
                 : Optional.of(new ControllerGroup(plan.controllerIds().stream()
-                        .map(this::partPlan)
-                        .map(part -> new ControllerGroup.Member(
-                                part.id(), network.host(part.id()), part.httpPort(), part.peerPort()))
+                        .map(this::nodePlan)
+                        .map(node -> new ControllerGroup.Member(
+                                node.id(), network.host(node.id()), node.httpPort(), node.peerPort()))
                         .toList()));
     }
 
@@ -113,19 +113,19 @@ public final class TorturedCluster implements AutoCloseable {
     }
 
     private String advertised(String id) {
-        return "http://" + network.host(id) + ":" + partPlan(id).httpPort();
+        return "http://" + network.host(id) + ":" + nodePlan(id).httpPort();
     }
 
-    public TorturedPart part(String id) {
-        TorturedPart part = parts.get(id);
-        if (part == null) {
+    public NodeUnderTest node(String id) {
+        NodeUnderTest node = nodes.get(id);
+        if (node == null) {
             throw new IllegalArgumentException(id);
         }
-        return part;
+        return node;
     }
 
-    public Collection<TorturedPart> parts() {
-        return parts.values();
+    public Collection<NodeUnderTest> nodes() {
+        return nodes.values();
     }
 
     public List<String> workerIds() {
@@ -146,19 +146,19 @@ public final class TorturedCluster implements AutoCloseable {
 
     /** Starts every node that is not running. */
     public void startAll() {
-        parts.values().forEach(TorturedPart::start);
+        nodes.values().forEach(NodeUnderTest::start);
     }
 
     /** Sends SIGKILL to all nodes at once and waits for them to exit. */
     public void killAll() {
-        parts.values().forEach(TorturedPart::beginKill);
-        parts.values().forEach(TorturedPart::kill);
+        nodes.values().forEach(NodeUnderTest::beginKill);
+        nodes.values().forEach(NodeUnderTest::kill);
     }
 
     /** Kills all nodes and prevents restarts. */
     @Override
     public void close() {
-        parts.values().forEach(TorturedPart::beginEnd);
-        parts.values().forEach(TorturedPart::kill);
+        nodes.values().forEach(NodeUnderTest::beginFinalKill);
+        nodes.values().forEach(NodeUnderTest::kill);
     }
 }

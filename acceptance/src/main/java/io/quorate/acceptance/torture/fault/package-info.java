@@ -1,5 +1,5 @@
 /**
- * Fault injection. {@link io.quorate.acceptance.torture.fault.Storm} schedules the faults and waits for recovery after
+ * Fault injection. {@link io.quorate.acceptance.torture.fault.FaultScheduler} schedules the faults and waits for recovery after
  * each.
  */
 @NullMarked

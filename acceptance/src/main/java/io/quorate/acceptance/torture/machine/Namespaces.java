@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * with a broken cable. This works in a single direction and on established connections, and needs no packet filter.
  */
 public final class Namespaces implements Network {
-    private static final String NOBODY = "02:00:00:00:00:99";
+    private static final String UNUSED_MAC = "02:00:00:00:00:99";
     private static final String NETWORK = "10.213.";
     private static final int FIRST_HOST = 11;
     private static final String SWITCH = "net";
@@ -75,22 +75,22 @@ public final class Namespaces implements Network {
     private void build() {
         String net = tag.of(SWITCH);
         String clients = tag.text();
-        SystemCommand.must("ip", "netns", "add", net);
-        SystemCommand.must("ip", "-n", net, "link", "add", "bridge", "type", "bridge");
-        SystemCommand.must("ip", "-n", net, "link", "set", "bridge", "up");
-        SystemCommand.must("ip", "link", "add", clients, "type", "veth", "peer", "name", "clients", "netns", net);
-        SystemCommand.must("ip", "-n", net, "link", "set", "clients", "master", "bridge", "up");
-        SystemCommand.must("ip", "addr", "add", prefix + "1/24", "dev", clients);
-        SystemCommand.must("ip", "link", "set", clients, "up");
+        SystemCommand.runOrThrow("ip", "netns", "add", net);
+        SystemCommand.runOrThrow("ip", "-n", net, "link", "add", "bridge", "type", "bridge");
+        SystemCommand.runOrThrow("ip", "-n", net, "link", "set", "bridge", "up");
+        SystemCommand.runOrThrow("ip", "link", "add", clients, "type", "veth", "peer", "name", "clients", "netns", net);
+        SystemCommand.runOrThrow("ip", "-n", net, "link", "set", "clients", "master", "bridge", "up");
+        SystemCommand.runOrThrow("ip", "addr", "add", prefix + "1/24", "dev", clients);
+        SystemCommand.runOrThrow("ip", "link", "set", clients, "up");
         hosts.forEach((id, host) -> {
             String name = tag.of(id);
-            SystemCommand.must("ip", "netns", "add", name);
-            SystemCommand.must(
+            SystemCommand.runOrThrow("ip", "netns", "add", name);
+            SystemCommand.runOrThrow(
                     "ip", "-n", net, "link", "add", id, "type", "veth", "peer", "name", "eth0", "netns", name);
-            SystemCommand.must("ip", "-n", net, "link", "set", id, "master", "bridge", "up");
-            SystemCommand.must("ip", "-n", name, "link", "set", "lo", "up");
-            SystemCommand.must("ip", "-n", name, "addr", "add", host + "/24", "dev", "eth0");
-            SystemCommand.must("ip", "-n", name, "link", "set", "eth0", "up");
+            SystemCommand.runOrThrow("ip", "-n", net, "link", "set", id, "master", "bridge", "up");
+            SystemCommand.runOrThrow("ip", "-n", name, "link", "set", "lo", "up");
+            SystemCommand.runOrThrow("ip", "-n", name, "addr", "add", host + "/24", "dev", "eth0");
+            SystemCommand.runOrThrow("ip", "-n", name, "link", "set", "eth0", "up");
         });
         hosts.values().forEach(Namespaces::mustReach);
     }
@@ -150,7 +150,7 @@ public final class Namespaces implements Network {
     @Override
     public void cut(String from, String to) {
         cuts.add(List.of(from, to));
-        SystemCommand.must(
+        SystemCommand.runOrThrow(
                 "ip",
                 "-n",
                 tag.of(from),
@@ -158,7 +158,7 @@ public final class Namespaces implements Network {
                 "replace",
                 host(to),
                 "lladdr",
-                NOBODY,
+                UNUSED_MAC,
                 "dev",
                 "eth0",
                 "nud",
@@ -168,7 +168,7 @@ public final class Namespaces implements Network {
     @Override
     public void heal() {
         for (List<String> pair : Set.copyOf(cuts)) {
-            SystemCommand.must(
+            SystemCommand.runOrThrow(
                     "ip", "-n", tag.of(pair.getFirst()), "neigh", "del", host(pair.getLast()), "dev", "eth0");
             cuts.remove(pair);
         }

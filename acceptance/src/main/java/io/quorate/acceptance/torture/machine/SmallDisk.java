@@ -14,10 +14,10 @@ public final class SmallDisk implements AutoCloseable {
     private static final int SIZE_MIB = 384;
     private static final int CHUNK_BYTES = 1 << 20;
 
-    private final Path folder;
+    private final Path directory;
 
-    private SmallDisk(Path folder) {
-        this.folder = folder;
+    private SmallDisk(Path directory) {
+        this.directory = directory;
     }
 
     /** Returns the reason why a tmpfs cannot be mounted, or empty if it may be possible. */
@@ -29,15 +29,15 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /** Mounts the file system, or throws {@link IllegalStateException}. */
-    public static SmallDisk mount(RunTag tag, Path folder) {
+    public static SmallDisk mount(RunTag tag, Path directory) {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        SystemCommand.must(
-                "mount", "-t", "tmpfs", "-o", "mode=700,size=" + SIZE_MIB + "m", tag.text(), folder.toString());
-        return new SmallDisk(folder);
+        SystemCommand.runOrThrow(
+                "mount", "-t", "tmpfs", "-o", "mode=700,size=" + SIZE_MIB + "m", tag.text(), directory.toString());
+        return new SmallDisk(directory);
     }
 
     /** Fills the disk once, until at most {@code leftBytes} are free. */
@@ -46,7 +46,7 @@ public final class SmallDisk implements AutoCloseable {
         try (FileChannel out = FileChannel.open(ballast(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             out.position(out.size());
             for (int i = 0; i < SIZE_MIB; i++) {
-                long freeBytes = folder.toFile().getUsableSpace();
+                long freeBytes = directory.toFile().getUsableSpace();
                 if (freeBytes <= leftBytes) {
                     return;
                 }
@@ -67,11 +67,11 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     private Path ballast() {
-        return folder.resolve("ballast");
+        return directory.resolve("ballast");
     }
 
     @Override
     public void close() {
-        SystemCommand.run("umount", "-l", folder.toString());
+        SystemCommand.run("umount", "-l", directory.toString());
     }
 }

@@ -20,14 +20,14 @@ final class SystemCommand {
      *
      * @param output stdout and stderr, trimmed
      */
-    record Ended(int exitCode, String output) {
+    record ExitResult(int exitCode, String output) {
         boolean isDone() {
             return exitCode == 0;
         }
     }
 
     /** Runs the command. The exit code is 127 if it is not installed. */
-    static Ended run(String... words) {
+    static ExitResult run(String... words) {
         try {
             Process process = new ProcessBuilder(List.of(words))
                     .redirectErrorStream(true)
@@ -36,20 +36,20 @@ final class SystemCommand {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return new Ended(124, String.join(" ", words) + " timed out");
+                return new ExitResult(124, String.join(" ", words) + " timed out");
             }
-            return new Ended(process.exitValue(), output);
+            return new ExitResult(process.exitValue(), output);
         } catch (IOException notThere) {
-            return new Ended(127, String.valueOf(notThere.getMessage()));
+            return new ExitResult(127, String.valueOf(notThere.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Ended(130, "interrupted");
+            return new ExitResult(130, "interrupted");
         }
     }
 
     /** Runs the command and throws if it does not succeed. */
-    static void must(String... words) {
-        Ended ended = run(words);
+    static void runOrThrow(String... words) {
+        ExitResult ended = run(words);
         if (!ended.isDone()) {
             throw new IllegalStateException("'" + String.join(" ", words) + "' failed: " + ended.output());
         }
@@ -60,7 +60,7 @@ final class SystemCommand {
         String path = System.getenv("PATH");
         return path != null
                 && Arrays.stream(path.split(File.pathSeparator))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
+                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
     }
 
     static boolean isRoot() {

@@ -12,7 +12,7 @@ class KeySpaceTest {
     @Test
     void aKeyIsRetiredAfterAFixedNumberOfOperations() {
         int before = keys.all().size();
-        KeySpace.Use use = keys.pick(new SplittableRandom(1));
+        KeySpace.ActiveKey use = keys.pick(new SplittableRandom(1));
 
         for (int i = 0; i < 1_000; i++) {
             keys.ended(use, new Result.NotApplied());
@@ -25,7 +25,7 @@ class KeySpaceTest {
     @Test
     void aKeyIsRetiredSoonerWhenManyOutcomesAreUnknown() {
         int before = keys.all().size();
-        KeySpace.Use use = keys.pick(new SplittableRandom(1));
+        KeySpace.ActiveKey use = keys.pick(new SplittableRandom(1));
 
         for (int i = 0; i < 10; i++) {
             keys.ended(use, new Result.Unknown());

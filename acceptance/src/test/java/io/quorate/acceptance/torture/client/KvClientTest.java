@@ -36,11 +36,11 @@ class KvClientTest {
     void start() {
         worker.createContext("/kv/", exchange -> {
             exchange.getRequestBody().readAllBytes();
-            byte[] answer = body.getBytes(StandardCharsets.UTF_8);
+            byte[] response = body.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Quorate-Revision", "3-4");
             exchange.getResponseHeaders().set("ETag", "\"3-4\"");
-            exchange.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(status, response.length == 0 ? -1 : response.length);
+            exchange.getResponseBody().write(response);
             exchange.close();
         });
         worker.start();
@@ -84,7 +84,7 @@ class KvClientTest {
 
         assertThat(kv.call("w1", "key", PUT)).isEqualTo(new Result.Unknown());
 
-        assertThat(kv.unforeseen()).containsOnlyKeys("PUT 500 {}");
+        assertThat(kv.unexpectedResponses()).containsOnlyKeys("PUT 500 {}");
     }
 
     @Test

@@ -32,7 +32,7 @@ class RestoredStateTest {
             call("deleted", new Call.Delete(), 21, 25, applied(2)));
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @ParameterizedTest
     @CsvSource({"acknowledged,2", "unknown,3", "meanwhile,4"})
@@ -56,8 +56,8 @@ class RestoredStateTest {
     }
 
     private List<String> violations(Map<String, Result.ReadValue> served) throws IOException {
-        Path file = folder.resolve("history.jsonl");
-        try (Journal journal = new Journal(file)) {
+        Path file = directory.resolve("history.jsonl");
+        try (HistoryRecorder journal = new HistoryRecorder(file)) {
             journal.restored(new RestoredState("the restore", 50, 60, served), List.of("key", "deleted"));
         }
         Files.write(file, HISTORY.stream().map(HistoryCodec::line).toList(), StandardOpenOption.APPEND);

@@ -98,8 +98,7 @@ public final class LeaderTerm {
     }
 
     /** Returns the progress of a member or learner, or null if it is neither. */
-    @Nullable
-    public Progress find(Member wanted) {
+    @Nullable public Progress find(Member wanted) {
         for (Progress progress : members) {
             if (progress.member.equals(wanted)) {
                 return progress;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's view of one follower or learner, like {@code tracker.Progress} in etcd's raft. It lives for one term, so
- * only acknowledgements of that term count. Action {@code Heard}.
+ * only acknowledgements of that term count. Action {@code RecordingListener}.
  *
  * <p>A member starts in {@code REPLICATE} mode and a learner in {@code PROBE}. A mismatch or a timeout leads to {@code
  * PROBE}, an acknowledgement back to {@code REPLICATE}, and a need for trimmed entries or a repair to {@code SNAPSHOT}.
@@ -46,8 +46,7 @@ public final class Progress {
     public long leaseSentNanos = Rules.NEVER;
 
     /** The transfer in progress; non-null exactly in SNAPSHOT mode. */
-    @Nullable
-    public SnapshotSender snapshot;
+    @Nullable public SnapshotSender snapshot;
     /** Retains log entries for the peer while it receives a snapshot or lags. */
     public Retention.@Nullable Pin pin;
     /** The size to request for the next pin after the last one overflowed; otherwise 0. */

@@ -17,8 +17,7 @@ public final class PendingWrite {
     /** Present if the write was rejected; only its idempotency record was logged. */
     public final Optional<Outcome> rejection;
     /** Whether the key existed before; null until it has been looked up. */
-    @Nullable
-    public Boolean existed;
+    @Nullable public Boolean existed;
     /** Whether the write is applied and waits only for {@link #existed}. */
     public boolean committed;
 

@@ -11,7 +11,7 @@ public interface Responder {
      */
     String SEE_STATUS = "; if this persists, 'quorate status' shows the cause and what to do";
 
-    void respond(Origin origin, ClientReply answer);
+    void respond(Origin origin, ClientReply response);
 
     /** Returns a request that is in no log, so that it can be retried on the leader. */
     void notLeader(Origin origin, long term);

@@ -80,8 +80,7 @@ final class StateTable {
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
-    @Nullable
-    ByteBuffer get(Bytes key) {
+    @Nullable ByteBuffer get(Bytes key) {
         if (size == 0) {
             return null;
         }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class BatchTest {
     private static final class NoResponder implements Responder {
         @Override
-        public void respond(Origin origin, ClientReply answer) {}
+        public void respond(Origin origin, ClientReply response) {}
 
         @Override
         public void notLeader(Origin origin, long term) {}

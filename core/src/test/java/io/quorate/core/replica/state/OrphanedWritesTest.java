@@ -52,8 +52,8 @@ class OrphanedWritesTest {
 
     private final class Collected implements Responder {
         @Override
-        public void respond(Origin origin, ClientReply answer) {
-            answered.add(((ClientReply.Written) answer).outcome());
+        public void respond(Origin origin, ClientReply response) {
+            answered.add(((ClientReply.Written) response).outcome());
         }
 
         @Override

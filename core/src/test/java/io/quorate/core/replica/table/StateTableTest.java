@@ -59,9 +59,10 @@ class StateTableTest {
     }
 
     private Map<Bytes, Bytes> contents() {
-        Map<Bytes, Bytes> told = new HashMap<>();
-        table.forEach((key, state) -> assertThat(told.put(key, bytes(state))).isNull());
-        return told;
+        Map<Bytes, Bytes> reported = new HashMap<>();
+        table.forEach(
+                (key, state) -> assertThat(reported.put(key, bytes(state))).isNull());
+        return reported;
     }
 
     private static Bytes bytes(ByteBuffer state) {

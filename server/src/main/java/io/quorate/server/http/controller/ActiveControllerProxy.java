@@ -50,7 +50,7 @@ final class ActiveControllerProxy {
                 address -> relay.forward(
                         exchange,
                         request(exchange, address, Bytes.EMPTY),
-                        exchange.guarded(answer -> handleResponse(exchange, address, answer, rejecting))),
+                        exchange.guarded(response -> handleResponse(exchange, address, response, rejecting))),
                 rejecting);
     }
 
@@ -110,12 +110,12 @@ final class ActiveControllerProxy {
     private void forward(Exchange exchange, String active, Bytes body, Consumer<Failure> onFailure) {
         upstream.send(
                 request(exchange, active, body),
-                exchange.guarded(answer -> handleResponse(exchange, active, answer, onFailure)));
+                exchange.guarded(response -> handleResponse(exchange, active, response, onFailure)));
     }
 
     private static void handleResponse(
-            Exchange exchange, String active, NodeHttpClient.Result answer, Consumer<Failure> onFailure) {
-        switch (answer) {
+            Exchange exchange, String active, NodeHttpClient.Result response, Consumer<Failure> onFailure) {
+        switch (response) {
             case NodeHttpClient.Result.Response answered -> ProxyResponse.send(exchange, answered);
             case NodeHttpClient.Result.NotSent(String detail) ->
                 onFailure.accept(new Failure(

@@ -53,7 +53,7 @@ final class HeartbeatHandler {
                     "Only worker " + heartbeat.worker()
                             + " may send its heartbeats, over TLS with its own certificate.");
         }
-        service.heartbeat(heartbeat, exchange.guarded(answer -> respond(exchange, answer)));
+        service.heartbeat(heartbeat, exchange.guarded(response -> respond(exchange, response)));
     }
 
     private static Heartbeat read(Bytes body) {
@@ -86,18 +86,18 @@ final class HeartbeatHandler {
         return partition >= 0 && partition < Limits.MAX_PARTITIONS;
     }
 
-    private static void respond(Exchange exchange, HeartbeatResponse answer) {
-        switch (answer) {
-            case HeartbeatResponse.Accepted heard -> exchange.json(200, HeartbeatJson.write(heard));
+    private static void respond(Exchange exchange, HeartbeatResponse response) {
+        switch (response) {
+            case HeartbeatResponse.Accepted received -> exchange.json(200, HeartbeatJson.write(received));
             case HeartbeatResponse.NotActive notActive ->
                 reject(
                         exchange,
                         Problem.MISDIRECTED,
                         ActiveControllerProxy.notActive(notActive.activeController()),
-                        answer);
-            case HeartbeatResponse.NotReady(String reason) -> reject(exchange, Problem.NOT_READY, reason, answer);
+                        response);
+            case HeartbeatResponse.NotReady(String reason) -> reject(exchange, Problem.NOT_READY, reason, response);
             case HeartbeatResponse.Rejected(HeartbeatResponse.Rejected.Kind kind, String detail) ->
-                reject(exchange, problem(kind), detail, answer);
+                reject(exchange, problem(kind), detail, response);
         }
     }
 
@@ -109,10 +109,10 @@ final class HeartbeatHandler {
     }
 
     /** Rejects a heartbeat with a problem document that also has the members that a worker parses. */
-    private static void reject(Exchange exchange, Problem problem, String text, HeartbeatResponse answer) {
+    private static void reject(Exchange exchange, Problem problem, String text, HeartbeatResponse response) {
         exchange.reject(
                 ProblemException.of(problem, text),
                 Problems.NOT_APPLIED,
-                json -> HeartbeatJson.writeMembers(answer, json, List.of("detail")));
+                json -> HeartbeatJson.writeMembers(response, json, List.of("detail")));
     }
 }

@@ -58,7 +58,7 @@ final class QuorumDiagnosis {
 
     /** Returns a description of the member and its failure; empty if it responds. */
     private Future<Optional<String>> probe(Controller member) {
-        Promise<NodeHttpClient.Result> answer = Promise.promise();
+        Promise<NodeHttpClient.Result> response = Promise.promise();
         upstream.send(
                 new NodeHttpClient.Request(
                         "GET",
@@ -67,17 +67,17 @@ final class QuorumDiagnosis {
                         Map.of(NodeHttpClient.FORWARDED, "1"),
                         Bytes.EMPTY,
                         PROBE_MILLIS),
-                answer::complete);
-        return answer.future()
+                response::complete);
+        return response.future()
                 .map(got -> fault(member, got).map(why -> member.id() + " at " + member.address() + " (" + why + ")"));
     }
 
-    private static Optional<String> fault(Controller member, NodeHttpClient.Result answer) {
-        return switch (answer) {
+    private static Optional<String> fault(Controller member, NodeHttpClient.Result response) {
+        return switch (response) {
             case NodeHttpClient.Result.NotSent(String detail) -> Optional.of(detail);
             case NodeHttpClient.Result.Lost(String detail) -> Optional.of(detail);
             case NodeHttpClient.Result.Response _ ->
-                ControllerHealth.read(answer)
+                ControllerHealth.read(response)
                                 .filter(health -> health.id().equals(member.id()) && health.member())
                                 .isPresent()
                         ? Optional.empty()

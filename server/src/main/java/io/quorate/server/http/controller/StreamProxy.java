@@ -184,9 +184,9 @@ public final class StreamProxy {
             }
         }
 
-        private void fallBack(NodeHttpClient.Result answer) {
+        private void fallBack(NodeHttpClient.Result response) {
             if (finish()) {
-                fallback.accept(answer);
+                fallback.accept(response);
             }
         }
 

@@ -84,13 +84,13 @@ final class UiKeysHandler {
                                 headers,
                                 Bytes.EMPTY,
                                 settings.requestTimeoutMillis()),
-                        exchange.guarded(answer -> add(worker, answer)));
+                        exchange.guarded(response -> add(worker, response)));
             }
         }
 
-        private void add(WorkerView worker, NodeHttpClient.Result answer) {
+        private void add(WorkerView worker, NodeHttpClient.Result response) {
             Optional<KeyPage> page =
-                    answer instanceof NodeHttpClient.Result.Response answered && answered.status() == 200
+                    response instanceof NodeHttpClient.Result.Response answered && answered.status() == 200
                             ? page(answered.body())
                             : Optional.empty();
             page.ifPresentOrElse(this::add, () -> unreachable.add(worker.worker()));

@@ -41,8 +41,8 @@ final class WorkerProxy {
     private void forward(int index) {
         WorkerView worker = workers.get(index);
         exchange.with(WORKER_HEADER, worker.worker());
-        sender.accept(request.apply(worker), exchange.guarded(answer -> {
-            switch (answer) {
+        sender.accept(request.apply(worker), exchange.guarded(response -> {
+            switch (response) {
                 case NodeHttpClient.Result.Response answered -> ProxyResponse.send(exchange, answered);
                 case NodeHttpClient.Result.Lost(String detail) ->
                     exchange.reject(

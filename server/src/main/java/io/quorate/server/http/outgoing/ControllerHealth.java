@@ -54,7 +54,7 @@ public final class ControllerHealth {
         upstream.send(
                 new NodeHttpClient.Request(
                         "GET", address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
-                answer -> callback.accept(read(answer)));
+                response -> callback.accept(read(response)));
     }
 
     /**
@@ -67,8 +67,8 @@ public final class ControllerHealth {
     public record Identity(String id, Software software, String address, String peer, boolean member, String cluster) {}
 
     /** Parses a response to {@code GET /health}; empty unless it is from a controller. */
-    public static Optional<Identity> read(NodeHttpClient.Result answer) {
-        if (!(answer instanceof NodeHttpClient.Result.Response answered)) {
+    public static Optional<Identity> read(NodeHttpClient.Result response) {
+        if (!(response instanceof NodeHttpClient.Result.Response answered)) {
             return Optional.empty();
         }
         try {

@@ -121,11 +121,11 @@ public final class HeartbeatClient {
                             Map.of("Content-Type", MediaTypes.JSON),
                             body,
                             Math.max(1, remainingMillis / left)),
-                    answer -> handleResponse(controller, answer));
+                    response -> handleResponse(controller, response));
         }
 
-        private void handleResponse(String controller, NodeHttpClient.Result answer) {
-            switch (answer) {
+        private void handleResponse(String controller, NodeHttpClient.Result response) {
+            switch (response) {
                 case NodeHttpClient.Result.NotSent(String detail) -> next(controller + ": " + detail);
                 case NodeHttpClient.Result.Lost(String detail) -> next(controller + ": " + detail);
                 case NodeHttpClient.Result.Response answered ->
@@ -136,16 +136,16 @@ public final class HeartbeatClient {
             }
         }
 
-        private void handleReply(String controller, HeartbeatResponse answer) {
-            if (answer instanceof HeartbeatResponse.NotActive(Optional<String> active)) {
-                notActive = Optional.of(new Reply.Answered(controller, answer));
+        private void handleReply(String controller, HeartbeatResponse response) {
+            if (response instanceof HeartbeatResponse.NotActive(Optional<String> active)) {
+                notActive = Optional.of(new Reply.Answered(controller, response));
                 failures.add(controller + ": not active");
                 active.filter(hint -> !tried.contains(hint))
                         .or(this::untriedOne)
                         .ifPresentOrElse(this::tryNext, this::fail);
             } else {
                 current = controller;
-                finish(new Reply.Answered(controller, answer));
+                finish(new Reply.Answered(controller, response));
             }
         }
 

@@ -72,8 +72,8 @@ public final class HeartbeatJson {
         return read(body, Heartbeat.class);
     }
 
-    public static Bytes write(HeartbeatResponse answer) {
-        return versioned(tree(answer));
+    public static Bytes write(HeartbeatResponse response) {
+        return versioned(tree(response));
     }
 
     /** Returns empty unless the body contains a valid reply of this version. */
@@ -86,9 +86,9 @@ public final class HeartbeatJson {
      *
      * @param present the members that the object already has
      */
-    public static void writeMembers(HeartbeatResponse answer, JsonGenerator json, List<String> present) {
+    public static void writeMembers(HeartbeatResponse response, JsonGenerator json, List<String> present) {
         json.writeNumberProperty("version", VERSION);
-        tree(answer).properties().stream()
+        tree(response).properties().stream()
                 .filter(member -> !present.contains(member.getKey()))
                 .forEach(member -> {
                     json.writeName(member.getKey());
@@ -96,8 +96,8 @@ public final class HeartbeatJson {
                 });
     }
 
-    private static ObjectNode tree(HeartbeatResponse answer) {
-        return MAPPER.valueToTree(answer);
+    private static ObjectNode tree(HeartbeatResponse response) {
+        return MAPPER.valueToTree(response);
     }
 
     private static Bytes versioned(JsonNode tree) {

@@ -46,11 +46,11 @@ public final class ScanPositionClient {
         client.send(
                 new NodeHttpClient.Request(
                         "GET", address, "/scan-position?cursor=" + cursor, Map.of(), Bytes.EMPTY, timeoutMillis),
-                answer -> callback.accept(read(answer)));
+                response -> callback.accept(read(response)));
     }
 
-    private static Result read(NodeHttpClient.Result answer) {
-        return switch (answer) {
+    private static Result read(NodeHttpClient.Result response) {
+        return switch (response) {
             case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ -> new Result.NotReached();
             case NodeHttpClient.Result.Response answered -> {
                 if (answered.status() == Problem.POSITION_GONE.httpStatus()) {

@@ -116,8 +116,8 @@ final class ScanCommand {
             callback.accept(CURSOR_EXPIRED);
             return;
         }
-        positions.source().fetch(addresses.removeFirst(), cursor, answer -> {
-            switch (answer) {
+        positions.source().fetch(addresses.removeFirst(), cursor, response -> {
+            switch (response) {
                 case PositionSource.Result.NotReached _ ->
                     callback.accept(Errors.failure(
                             "TRYAGAIN the worker that keeps this SCAN cursor does not answer: if it stays away, begin"

@@ -91,8 +91,7 @@ final class RocksReplicas {
         return states;
     }
 
-    @Nullable
-    ReplicaState state(int partition) {
+    @Nullable ReplicaState state(int partition) {
         return states.get(partition);
     }
 

@@ -168,16 +168,16 @@ final class ControllerLoop {
             }
             case ControllerEffect.RequestHeartbeats call ->
                 call.workers().forEach(worker -> send(worker, controllers.get()));
-            case ControllerEffect.HeartbeatReply answer -> {
-                Consumer<HeartbeatResponse> waiting = heartbeats.remove(answer.requestId());
+            case ControllerEffect.HeartbeatReply response -> {
+                Consumer<HeartbeatResponse> waiting = heartbeats.remove(response.requestId());
                 if (waiting != null) {
-                    waiting.accept(answer.answer());
+                    waiting.accept(response.answer());
                 }
             }
-            case ControllerEffect.AdminReply answer -> {
-                Consumer<Optional<String>> waiting = adminRequests.remove(answer.requestId());
+            case ControllerEffect.AdminReply response -> {
+                Consumer<Optional<String>> waiting = adminRequests.remove(response.requestId());
                 if (waiting != null) {
-                    waiting.accept(answer.problem());
+                    waiting.accept(response.problem());
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);

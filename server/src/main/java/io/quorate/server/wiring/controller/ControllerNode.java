@@ -324,8 +324,8 @@ public final class ControllerNode {
         public void received(PeerIdentity from, boolean isReply, Bytes payload) {
             try {
                 Message message = MessageCodecV1.decode(payload);
-                if (message instanceof Message.DirectiveReplies answers) {
-                    loop.input(new ControllerInput.RepliesArrived(from.id(), answers.replies()));
+                if (message instanceof Message.DirectiveReplies responses) {
+                    loop.input(new ControllerInput.RepliesArrived(from.id(), responses.replies()));
                 } else if (message instanceof Message.IdleHeartbeat resting && service != null) {
                     service.idleHeartbeat(from, resting);
                 } else if (message instanceof Message.Backup backup && backups != null) {

@@ -38,9 +38,9 @@ public final class IdleHeartbeats {
     /**
      * Records a full heartbeat and its response. If the worker is quiescing, tells it that compact heartbeats suffice.
      */
-    public void record(Heartbeat heartbeat, HeartbeatResponse answer) {
-        if (answer instanceof HeartbeatResponse.Accepted heard) {
-            last.put(heartbeat.worker(), new Exchange(heartbeat, heard.level()));
+    public void record(Heartbeat heartbeat, HeartbeatResponse response) {
+        if (response instanceof HeartbeatResponse.Accepted received) {
+            last.put(heartbeat.worker(), new Exchange(heartbeat, received.level()));
             if (heartbeat.quietMillis() > 0) {
                 link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
             }
@@ -62,16 +62,17 @@ public final class IdleHeartbeats {
         }
         listener.heartbeat(
                 expand(before.heartbeat(), idle),
-                answer -> link.accept(
-                        worker.id(), new Message.HeartbeatAck(idle.sequence(), hasNoUpdates(answer, before.level()))));
+                response -> link.accept(
+                        worker.id(),
+                        new Message.HeartbeatAck(idle.sequence(), hasNoUpdates(response, before.level()))));
     }
 
-    private static boolean hasNoUpdates(HeartbeatResponse answer, int knownLevel) {
-        return answer instanceof HeartbeatResponse.Accepted heard
-                && !heard.fullReportWanted()
-                && heard.level() == knownLevel
-                && heard.map().isEmpty()
-                && heard.access().isEmpty();
+    private static boolean hasNoUpdates(HeartbeatResponse response, int knownLevel) {
+        return response instanceof HeartbeatResponse.Accepted received
+                && !received.fullReportWanted()
+                && received.level() == knownLevel
+                && received.map().isEmpty()
+                && received.access().isEmpty();
     }
 
     private static Heartbeat expand(Heartbeat before, Message.IdleHeartbeat idle) {

@@ -59,9 +59,9 @@ final class LocalControllerService implements ControllerService {
 
     @Override
     public void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
-        accept(heartbeat, answer -> {
-            callback.accept(answer);
-            idleWorkers.record(heartbeat, answer);
+        accept(heartbeat, response -> {
+            callback.accept(response);
+            idleWorkers.record(heartbeat, response);
         });
     }
 

@@ -85,8 +85,8 @@ final class ClientServers {
         PositionSource source = (address, cursor, whenAnswered) -> positions.fetch(
                 address,
                 cursor,
-                answer -> whenAnswered.accept(
-                        switch (answer) {
+                response -> whenAnswered.accept(
+                        switch (response) {
                             case ScanPositionClient.Result.Known(var position) ->
                                 new PositionSource.Result.Known(position);
                             case ScanPositionClient.Result.NotReached _ -> new PositionSource.Result.NotReached();

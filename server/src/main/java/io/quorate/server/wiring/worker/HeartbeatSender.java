@@ -222,16 +222,16 @@ final class HeartbeatSender {
             warned = false;
         }
         describeFailure(reply).ifPresent(this::warnOnce);
-        if (reply instanceof HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse answer)) {
-            handleAnswer(controller, answer);
+        if (reply instanceof HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse response)) {
+            handleAnswer(controller, response);
         }
         if (resend) {
             send();
         }
     }
 
-    private void handleAnswer(String controller, HeartbeatResponse answer) {
-        switch (answer) {
+    private void handleAnswer(String controller, HeartbeatResponse response) {
+        switch (response) {
             case HeartbeatResponse.Accepted ack -> acknowledged(controller, ack);
             case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
             case HeartbeatResponse.Rejected rejection -> rejected(rejection);

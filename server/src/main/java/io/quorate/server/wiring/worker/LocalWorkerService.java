@@ -80,19 +80,19 @@ final class LocalWorkerService implements WorkerService {
     }
 
     private Consumer<ClientReply> audited(ClientRequest request, Consumer<ClientReply> callback) {
-        return answer -> {
-            String outcome = outcome(answer);
+        return response -> {
+            String outcome = outcome(response);
             if (outcome.equals(Problem.FORBIDDEN.type())) {
                 access.audit("refused", caller, request.describe(), outcome);
             } else if (access.auditsAllRequests()) {
                 access.audit("asked", caller, request.describe(), outcome);
             }
-            callback.accept(answer);
+            callback.accept(response);
         };
     }
 
-    private static String outcome(ClientReply answer) {
-        return switch (answer) {
+    private static String outcome(ClientReply response) {
+        return switch (response) {
             case ClientReply.Written(Outcome.Applied _) -> "applied";
             case ClientReply.Written(Outcome.ConditionFailed _) -> Problem.CONDITION_FAILED.type();
             case ClientReply.Written(Outcome.NotApplied(Problem problem, String _)) -> problem.type();
@@ -109,7 +109,7 @@ final class LocalWorkerService implements WorkerService {
         request(
                 new ClientRequest.Write(request),
                 timeoutMillis,
-                answer -> callback.accept(((ClientReply.Written) answer).outcome()));
+                response -> callback.accept(((ClientReply.Written) response).outcome()));
     }
 
     @Override
@@ -117,7 +117,7 @@ final class LocalWorkerService implements WorkerService {
         request(
                 new ClientRequest.Read(request),
                 timeoutMillis,
-                answer -> callback.accept(((ClientReply.Read) answer).outcome()));
+                response -> callback.accept(((ClientReply.Read) response).outcome()));
     }
 
     @Override
@@ -125,7 +125,7 @@ final class LocalWorkerService implements WorkerService {
         request(
                 new ClientRequest.Scan(request),
                 timeoutMillis,
-                answer -> callback.accept(((ClientReply.Scanned) answer).outcome()));
+                response -> callback.accept(((ClientReply.Scanned) response).outcome()));
     }
 
     @Override
@@ -133,7 +133,7 @@ final class LocalWorkerService implements WorkerService {
         request(
                 new ClientRequest.Watch(request),
                 timeoutMillis,
-                answer -> callback.accept(((ClientReply.Watched) answer).outcome()));
+                response -> callback.accept(((ClientReply.Watched) response).outcome()));
     }
 
     @Override

@@ -84,9 +84,9 @@ final class MessageBatcher {
         }
     }
 
-    void answer(String controller, DirectiveReply answer) {
+    void answer(String controller, DirectiveReply response) {
         Batch<DirectiveReply> batch = answers.computeIfAbsent(controller, _ -> new Batch<>());
-        batch.items.add(answer);
+        batch.items.add(response);
         if (batch.items.size() >= FRAME_MESSAGES) {
             flushAnswers(controller, batch);
         }

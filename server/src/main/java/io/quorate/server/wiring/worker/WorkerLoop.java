@@ -218,7 +218,7 @@ final class WorkerLoop implements StoreExecutor.Core {
             case Effect.SendReply own
             when own.worker().equals(disk.identity().worker()) -> workerBackups.restorer.replied(own.reply());
             case Effect.SendReply send -> out.reply(send.worker(), send.reply());
-            case Effect.ReplyToController answer -> out.answer(answer.controller(), answer.answer());
+            case Effect.ReplyToController response -> out.answer(response.controller(), response.answer());
             case Effect.SendForward forward -> forward(forward, out);
             case Effect.SendForwardReply reply -> out.forwardReply(reply.worker(), reply.reply());
             case Effect.Respond done -> {
@@ -268,9 +268,9 @@ final class WorkerLoop implements StoreExecutor.Core {
         }
     }
 
-    private static <T> void complete(@Nullable Consumer<T> waiting, T answer) {
+    private static <T> void complete(@Nullable Consumer<T> waiting, T response) {
         if (waiting != null) {
-            waiting.accept(answer);
+            waiting.accept(response);
         }
     }
 

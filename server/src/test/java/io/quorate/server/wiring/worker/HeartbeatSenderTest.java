@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /** The log messages about failed heartbeats. */
 class HeartbeatSenderTest {
-    private static String logLine(HeartbeatResponse answer) {
-        return HeartbeatSender.describeFailure(new Reply.Answered("http://c1:8000", answer))
+    private static String logLine(HeartbeatResponse response) {
+        return HeartbeatSender.describeFailure(new Reply.Answered("http://c1:8000", response))
                 .orElse("none");
     }
 

@@ -80,12 +80,12 @@ final class MessageBatcherTest {
 
         List<Replication.Reply> replies = new ArrayList<>();
         List<Replication.Request> requests = new ArrayList<>();
-        List<DirectiveReply> answers = new ArrayList<>();
+        List<DirectiveReply> responses = new ArrayList<>();
         for (Message message : sent) {
             switch (message) {
                 case Message.ReplicationReplies batch -> replies.addAll(batch.replies());
                 case Message.ReplicationRequests batch -> requests.addAll(batch.requests());
-                case Message.DirectiveReplies batch -> answers.addAll(batch.replies());
+                case Message.DirectiveReplies batch -> responses.addAll(batch.replies());
                 default -> throw new AssertionError(message);
             }
         }
@@ -94,6 +94,6 @@ final class MessageBatcherTest {
                 .last()
                 .isEqualTo(new Replication.Appended((MANY - 1) % 64, 1, SELF, MANY - 1, MANY - 1));
         assertThat(requests).hasSize(MANY);
-        assertThat(answers).hasSize(MANY);
+        assertThat(responses).hasSize(MANY);
     }
 }

@@ -1,0 +1,91 @@
+package io.quorate.acceptance.fuzz;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Canary keys, written before fuzzing. Afterwards every worker must still return their values. */
+final class CanaryKeys {
+    private static final int KEYS = 200;
+    private static final Duration HEALTHY_TIMEOUT = Duration.ofSeconds(60);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Client client;
+    private final int controller;
+    private final List<Integer> workers;
+    private final Consumer<String> violations;
+
+    /** @param violations receives each violation */
+    CanaryKeys(Client client, int controller, List<Integer> workers, Consumer<String> violations) {
+        this.client = client;
+        this.controller = controller;
+        this.workers = workers;
+        this.violations = violations;
+    }
+
+    void write(String generation) {
+        for (int i = 0; i < KEYS; i++) {
+            String value = "{\"value\":\"" + value(generation, i) + "\"}";
+            int worker = workers.get(i % workers.size());
+            Client.Reply reply = client.send(worker, "PUT", "/kv/" + key(i), value);
+            if (!reply.isSuccess()) {
+                violations.accept("the write of " + key(i) + " failed with " + reply);
+            }
+        }
+    }
+
+    /** Verifies the value of every key on every worker. */
+    void check(String generation) {
+        for (int i = 0; i < KEYS; i++) {
+            for (int worker : workers) {
+                Client.Reply reply = client.get(worker, "/kv/" + key(i));
+                String found = reply.isSuccess() ? reply.json().path("value").asString("") : "";
+                if (!found.equals(value(generation, i))) {
+                    violations.accept(
+                            "the worker on port " + worker + " returned a wrong value for " + key(i) + ": " + reply);
+                }
+            }
+        }
+    }
+
+    /** Resets the settings that fuzzed requests may have changed, and waits until the cluster is healthy. */
+    void resetAndAwaitHealthy() {
+        String settings = "{\"replicas\":3,\"writeQuorum\":2}";
+        await(
+                "the settings are accepted",
+                () -> client.send(controller, "POST", "/admin/settings", settings)
+                        .isSuccess());
+        await("every partition is healthy", () -> {
+            Client.Reply reply = client.get(controller, "/partitions");
+            return reply.isSuccess()
+                    && List.of("underReplicated", "leaderless", "moving").stream()
+                            .allMatch(each ->
+                                    reply.json().path("summary").path(each).asInt(-1) == 0);
+        });
+        workers.forEach(worker -> await(
+                "the worker on port " + worker + " is ready",
+                () -> client.get(worker, "/readyz").isSuccess()));
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        long end = System.nanoTime() + HEALTHY_TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > end) {
+                violations.accept("timed out after " + HEALTHY_TIMEOUT.toSeconds() + " s waiting until " + what);
+                return;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private static String key(int number) {
+        return "kept-" + number;
+    }
+
+    private static String value(String generation, int number) {
+        return generation + "-" + number;
+    }
+}

@@ -1,0 +1,153 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.simulation.history.Call;
+import io.quorate.simulation.history.HistoryCodec;
+import io.quorate.simulation.history.Operation;
+import io.quorate.simulation.history.Result;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/**
+ * Executes operations and appends each to the history file. Thread-safe.
+ *
+ * <p>Failed reads carry no information, so they are only counted.
+ */
+public final class HistoryRecorder implements AutoCloseable {
+    private final Path file;
+    private final BufferedWriter lines;
+    private final AtomicLong ids = new AtomicLong();
+    private final Map<String, Map<String, LongAdder>> tally = new ConcurrentHashMap<>();
+
+    public HistoryRecorder(Path file) {
+        this.file = file;
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            this.lines = Files.newBufferedWriter(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Executes an operation synchronously. Each client has at most one in flight. */
+    Operation call(KvClient kv, int client, String worker, String key, Call call) {
+        return write(client, key, call, () -> kv.call(worker, key, call));
+    }
+
+    /** Executes an idempotent write, retrying on the next worker while its outcome is unknown. */
+    Operation callOnce(KvClient kv, int client, List<String> workers, String key, Call call) {
+        return write(client, key, call, () -> kv.callOnce(workers, key, call));
+    }
+
+    /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */
+    public int restored(RestoredState state, List<String> used) {
+        Set<String> keys = new TreeSet<>(used);
+        keys.addAll(state.keys().keySet());
+        for (String key : keys) {
+            Result found = state.keys().getOrDefault(key, new Result.ReadValue(Optional.empty(), Optional.empty()));
+            write(new Operation(
+                    ids.incrementAndGet(),
+                    state.name(),
+                    key,
+                    new Call.Read(),
+                    state.beganNanos(),
+                    state.endedNanos(),
+                    found));
+        }
+        return keys.size();
+    }
+
+    private Operation write(int client, String key, Call call, Supplier<Result> made) {
+        long startNanos = System.nanoTime();
+        Result result = made.get();
+        long endNanos = result instanceof Result.Unknown ? Operation.NEVER : System.nanoTime();
+        Operation operation =
+                new Operation(ids.incrementAndGet(), "client-" + client, key, call, startNanos, endNanos, result);
+        count(operation);
+        if (!isUnansweredRead(operation)) {
+            write(operation);
+        }
+        return operation;
+    }
+
+    private static boolean isUnansweredRead(Operation operation) {
+        return operation.call() instanceof Call.Read && !(operation.result() instanceof Result.ReadValue);
+    }
+
+    private void write(Operation operation) {
+        String line = HistoryCodec.line(operation);
+        try {
+            synchronized (lines) {
+                lines.write(line);
+                lines.write('\n');
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The history cannot be written to " + file, e);
+        }
+    }
+
+    private void count(Operation operation) {
+        tally.computeIfAbsent(name(operation.call()), _ -> new ConcurrentHashMap<>())
+                .computeIfAbsent(name(operation), _ -> new LongAdder())
+                .increment();
+    }
+
+    private static String name(Call call) {
+        return switch (call) {
+            case Call.Read() -> "read";
+            case Call.Put _ -> "put";
+            case Call.Delete() -> "delete";
+            case Call.PutIf _ -> "put if";
+            case Call.DeleteIf _ -> "delete if";
+            case Call.Add _ -> "add";
+        };
+    }
+
+    private static String name(Operation operation) {
+        if (isUnansweredRead(operation)) {
+            return "unanswered";
+        }
+        return switch (operation.result()) {
+            case Result.ReadValue _ -> "answered";
+            case Result.Applied _ -> "applied";
+            case Result.ConditionFailed _ -> "condition failed";
+            case Result.NotApplied() -> "not applied";
+            case Result.Unknown() -> "unknown";
+        };
+    }
+
+    /** Returns the operation counts by type and outcome. */
+    public Map<String, Map<String, Long>> tally() {
+        Map<String, Map<String, Long>> sums = new TreeMap<>();
+        tally.forEach((call, endings) -> {
+            Map<String, Long> each = new TreeMap<>();
+            endings.forEach((ending, count) -> each.put(ending, count.sum()));
+            sums.put(call, each);
+        });
+        return sums;
+    }
+
+    /** Flushes and closes the history file. */
+    @Override
+    public void close() {
+        try {
+            synchronized (lines) {
+                lines.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The history cannot be written to " + file, e);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.quorate.acceptance.torture.cluster;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The types of injected faults. */
+public enum FaultType {
+    /** A worker is killed and started again, at once or after its replicas have been replaced. */
+    KILL,
+    /** All nodes are killed at once and restarted. */
+    KILL_ALL,
+    /** The active controller is killed and started again. */
+    KILL_CONTROLLER,
+    /** A worker is suspended for a while. */
+    PAUSE,
+    /** A controller is suspended for a while. */
+    PAUSE_CONTROLLER,
+    /** A worker is killed and restarted with an empty data directory. */
+    LOSE_DISK,
+    /** A worker restarts from a snapshot of its disk while the only other replica with the later writes is down. */
+    OLD_DISK,
+    /** A worker is shut down gracefully and restarted. */
+    RESTART,
+    /** A network partition between some nodes, in one direction or both. */
+    CUT,
+    /** The disk of a worker fills up and is freed again. */
+    FILL_DISK,
+    /** The backup directory is temporarily unavailable. */
+    TARGET_AWAY;
+
+    /** The name on the command line. */
+    public String written() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static Optional<FaultType> named(String text) {
+        return Arrays.stream(values())
+                .filter(kind -> kind.written().equals(text))
+                .findFirst();
+    }
+}

@@ -1,0 +1,241 @@
+package io.quorate.acceptance.torture.cluster;
+
+import io.quorate.acceptance.torture.machine.RunCleanup;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.cli.cluster.Signals;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A controller or worker process. This class signals only the process that it started. */
+public final class NodeUnderTest {
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+    private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
+    /** The time that a failing process has to close its resources and exit. */
+    private static final Duration ENDING_LIMIT = Duration.ofSeconds(15);
+
+    private static final String SNAPSHOT = "snapshot";
+    private static final JsonMapper MAPPER = new JsonMapper();
+
+    private final String id;
+    private final Path directory;
+    private final Path data;
+    private final List<String> command;
+    private final Consumer<String> onUnexpectedExit;
+    private @Nullable Process process;
+    private boolean exitRequested;
+    private boolean exitAllowed;
+    private long exitAllowedUntilNanos;
+    private boolean over;
+
+    /**
+     * @param directory the directory for the log and {@code process.json}
+     * @param data the data directory
+     * @param command must exec the node, so that the process ID is the node's
+     * @param onUnexpectedExit called when the process exits unexpectedly
+     */
+    NodeUnderTest(String id, Path directory, Path data, List<String> command, Consumer<String> onUnexpectedExit) {
+        this.id = id;
+        this.directory = directory;
+        this.data = data;
+        this.command = List.copyOf(command);
+        this.onUnexpectedExit = onUnexpectedExit;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    boolean isWorker() {
+        return id.startsWith("w");
+    }
+
+    /** Starts the process unless it is running. */
+    public synchronized void start() {
+        if (over || isRunning()) {
+            return;
+        }
+        try {
+            Files.createDirectories(directory);
+            Process started = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectInput(new File("/dev/null"))
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                    .start();
+            process = started;
+            exitRequested = false;
+            exitAllowed = false;
+            exitAllowedUntilNanos = System.nanoTime();
+            Files.writeString(directory.resolve("process.json"), MAPPER.writeValueAsString(named(started)) + "\n");
+            var _ = started.onExit().thenAccept(this::onExit);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private NodeProcess named(Process started) {
+        long startMillis = started.info()
+                .startInstant()
+                .map(java.time.Instant::toEpochMilli)
+                .orElse(0L);
+        return new NodeProcess(started.pid(), startMillis, command);
+    }
+
+    private void onExit(Process which) {
+        synchronized (this) {
+            if (exitRequested || exitAllowed || !which.equals(process)) {
+                return;
+            }
+            if (System.nanoTime() - exitAllowedUntilNanos < 0) {
+                start();
+                return;
+            }
+            // Report the exit only once.
+            exitRequested = true;
+        }
+        onUnexpectedExit.accept(
+                id + " exited unexpectedly with code " + which.exitValue() + "; last log line: " + lastLine());
+    }
+
+    synchronized boolean isRunning() {
+        Process current = process;
+        return current != null && current.isAlive();
+    }
+
+    /** Sends SIGKILL without waiting for the exit. */
+    synchronized void beginKill() {
+        Process current = process;
+        if (current != null) {
+            exitRequested = true;
+            current.destroyForcibly();
+        }
+    }
+
+    /** Sends SIGKILL and prevents restarts. */
+    synchronized void beginFinalKill() {
+        over = true;
+        beginKill();
+    }
+
+    /** Sends SIGKILL and waits for the exit. */
+    public void kill() {
+        beginKill();
+        awaitEnd(KILL_LIMIT);
+    }
+
+    /** Shuts the process down gracefully and returns whether it exited in time. */
+    public boolean stop() {
+        Optional<NodeProcess> running = current();
+        synchronized (this) {
+            exitRequested = true;
+        }
+        running.ifPresent(each -> signal(each, Signals.Signal.TERM));
+        boolean inTime = awaitEnd(STOP_LIMIT);
+        kill();
+        return inTime;
+    }
+
+    public void pause() {
+        current().ifPresent(each -> signal(each, Signals.Signal.STOP));
+    }
+
+    public void resume() {
+        current().ifPresent(each -> signal(each, Signals.Signal.CONT));
+    }
+
+    /** Allows the process to exit without causing a violation. */
+    public synchronized void allowExit() {
+        exitAllowed = true;
+    }
+
+    /** Ends the period in which an exit is allowed. The process is restarted if it has exited or does so shortly. */
+    public synchronized void restartAfterAllowedExit() {
+        exitAllowed = false;
+        exitAllowedUntilNanos = System.nanoTime() + ENDING_LIMIT.toNanos();
+        start();
+    }
+
+    private synchronized Optional<NodeProcess> current() {
+        Process running = process;
+        return running != null && running.isAlive() ? Optional.of(named(running)) : Optional.empty();
+    }
+
+    private static void signal(NodeProcess process, Signals.Signal signal) {
+        try {
+            Signals.send(process, signal);
+        } catch (CommandFailedException ended) {
+            // The process has already exited, which the caller will notice.
+        }
+    }
+
+    private boolean awaitEnd(Duration limit) {
+        Process current;
+        synchronized (this) {
+            current = process;
+        }
+        try {
+            return current == null || current.waitFor(limit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Deletes the data directory's contents. The process must be stopped. */
+    public void loseDisk() {
+        try {
+            RunCleanup.deleteAllIn(data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Copies the data directory while the process is suspended, like a volume snapshot. */
+    public void snapshotDisk() {
+        pause();
+        try {
+            RunCleanup.copyAllIn(data, Files.createDirectories(directory.resolve(SNAPSHOT)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            resume();
+        }
+    }
+
+    /** Replaces the data directory with the snapshot and deletes the snapshot. The process must be stopped. */
+    public void restoreDisk() {
+        loseDisk();
+        try {
+            RunCleanup.copyAllIn(directory.resolve(SNAPSHOT), data);
+            RunCleanup.deleteAllIn(directory.resolve(SNAPSHOT));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Path log() {
+        return directory.resolve("log.txt");
+    }
+
+    private String lastLine() {
+        try {
+            List<String> lines = Files.readString(log(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .toList();
+            return lines.isEmpty() ? "nothing" : lines.getLast();
+        } catch (IOException unreadable) {
+            return "(unreadable)";
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.quorate.acceptance.torture.fault;
+
+import io.quorate.acceptance.torture.cluster.FaultType;
+import java.util.Set;
+
+/**
+ * An active fault.
+ *
+ * @param what the description for the report
+ * @param affected the affected nodes
+ * @param fromNanos the start time, or {@link #FROM_HEAL}
+ * @param hold blocks for the duration of the fault
+ * @param heal undoes the fault
+ */
+record ActiveFault(FaultType kind, String what, Set<String> affected, long fromNanos, Runnable hold, Runnable heal) {
+    /** Measures unavailability from the end of the fault, because no node can respond before then. */
+    static final long FROM_HEAL = Long.MIN_VALUE;
+
+    ActiveFault {
+        affected = Set.copyOf(affected);
+    }
+}

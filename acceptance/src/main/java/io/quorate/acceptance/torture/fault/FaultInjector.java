@@ -1,0 +1,261 @@
+package io.quorate.acceptance.torture.fault;
+
+import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.torture.cluster.FaultType;
+import io.quorate.acceptance.torture.cluster.NodeUnderTest;
+import io.quorate.acceptance.torture.cluster.PartitionHealth;
+import io.quorate.acceptance.torture.cluster.TortureEnvironment;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.acceptance.torture.machine.Network;
+import io.quorate.acceptance.torture.machine.SmallDisk;
+import io.quorate.cli.Pause;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** Injects faults of each type. */
+public final class FaultInjector {
+    private static final Duration REPLACED_LIMIT = Duration.ofSeconds(40);
+    private static final long LEFT_ON_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
+
+    private final TorturedCluster cluster;
+    private final ControllerView view;
+    private final NetworkPartitions cuts;
+    private final Optional<SmallDisk> smallDisk;
+    private final Violations findings;
+
+    public FaultInjector(
+            TorturedCluster cluster,
+            ControllerView view,
+            Network network,
+            Optional<SmallDisk> smallDisk,
+            Violations findings) {
+        this.cluster = cluster;
+        this.view = view;
+        this.cuts = new NetworkPartitions(cluster, network);
+        this.smallDisk = smallDisk;
+        this.findings = findings;
+    }
+
+    /**
+     * Injects a fault.
+     *
+     * @param random determines the target and the duration
+     * @param spared nodes that must not be targeted
+     */
+    ActiveFault inject(FaultType kind, SplittableRandom random, Set<String> spared) {
+        return switch (kind) {
+            case KILL -> kill(random, worker(random, spared));
+            case KILL_ALL -> killAll(random);
+            case KILL_CONTROLLER -> killController(random, activeController(random, spared));
+            case PAUSE -> pause(kind, random, worker(random, spared));
+            case PAUSE_CONTROLLER -> pause(kind, random, controller(random, spared));
+            case LOSE_DISK -> loseDisk(random, worker(random, spared));
+            case OLD_DISK -> oldDisk(random);
+            case RESTART -> restart(random, worker(random, spared));
+            case CUT -> cuts.begin(random, worker(random, spared), activeController(random, spared));
+            case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
+            case TARGET_AWAY -> targetAway(random);
+        };
+    }
+
+    private NodeUnderTest worker(SplittableRandom random, Set<String> spared) {
+        return oneOf(cluster.workerIds(), random, spared);
+    }
+
+    private NodeUnderTest controller(SplittableRandom random, Set<String> spared) {
+        NodeUnderTest active = activeController(random, spared);
+        NodeUnderTest any = oneOf(cluster.controllerIds(), random, spared);
+        return random.nextInt(3) > 0 ? active : any;
+    }
+
+    private NodeUnderTest activeController(SplittableRandom random, Set<String> spared) {
+        NodeUnderTest any = oneOf(cluster.controllerIds(), random, spared);
+        return view.active()
+                .filter(id -> !spared.contains(id))
+                .map(cluster::node)
+                .orElse(any);
+    }
+
+    private NodeUnderTest oneOf(List<String> ids, SplittableRandom random, Set<String> spared) {
+        List<String> candidates =
+                ids.stream().filter(id -> !spared.contains(id)).toList();
+        return cluster.node(candidates.get(random.nextInt(candidates.size())));
+    }
+
+    private ActiveFault kill(SplittableRandom random, NodeUnderTest worker) {
+        boolean untilReplaced = random.nextBoolean();
+        long millis = random.nextLong(500, 5_000);
+        long from = System.nanoTime();
+        worker.kill();
+        Runnable hold = untilReplaced ? () -> awaitReplaced(worker.id()) : lasting(millis);
+        String what = "kill -9 of " + worker.id() + (untilReplaced ? " until it is replaced" : lasts(millis));
+        return new ActiveFault(FaultType.KILL, what, Set.of(worker.id()), from, hold, worker::start);
+    }
+
+    private void awaitReplaced(String worker) {
+        ControllerView.await(REPLACED_LIMIT, () -> {
+            PartitionHealth standing = view.partitionHealth();
+            return standing.isHealthy()
+                    && standing.replicas().values().stream().noneMatch(replicas -> replicas.contains(worker));
+        });
+    }
+
+    private ActiveFault killAll(SplittableRandom random) {
+        long millis = random.nextLong(100, 2_000);
+        cluster.killAll();
+        return new ActiveFault(
+                FaultType.KILL_ALL,
+                "kill -9 of all processes" + lasts(millis),
+                Set.of(),
+                ActiveFault.FROM_HEAL,
+                lasting(millis),
+                cluster::startAll);
+    }
+
+    private ActiveFault killController(SplittableRandom random, NodeUnderTest controller) {
+        long millis = random.nextLong(500, 8_000);
+        long from = System.nanoTime();
+        controller.kill();
+        return new ActiveFault(
+                FaultType.KILL_CONTROLLER,
+                "kill -9 of the controller " + controller.id() + lasts(millis),
+                Set.of(controller.id()),
+                from,
+                lasting(millis),
+                controller::start);
+    }
+
+    private ActiveFault pause(FaultType kind, SplittableRandom random, NodeUnderTest node) {
+        long millis = random.nextLong(300, random.nextBoolean() ? 1_500 : 8_000);
+        node.pause();
+        return new ActiveFault(
+                kind,
+                "SIGSTOP of " + node.id() + lasts(millis),
+                Set.of(node.id()),
+                System.nanoTime(),
+                lasting(millis),
+                node::resume);
+    }
+
+    private ActiveFault loseDisk(SplittableRandom random, NodeUnderTest worker) {
+        long millis = random.nextBoolean() ? 0 : random.nextLong(1_000, 9_000);
+        long from = System.nanoTime();
+        worker.kill();
+        worker.loseDisk();
+        return new ActiveFault(
+                FaultType.LOSE_DISK,
+                "loss of the disk of " + worker.id() + lasts(millis),
+                Set.of(worker.id()),
+                from,
+                lasting(millis),
+                worker::start);
+    }
+
+    /**
+     * Takes a snapshot of one worker's disk and kills a second worker, so that writes reach only the first and a third.
+     * Then kills those two, and starts the first on its snapshot together with the second.
+     */
+    private ActiveFault oldDisk(SplittableRandom random) {
+        NodeUnderTest restored = worker(random, Set.of());
+        NodeUnderTest behind = worker(random, Set.of(restored.id()));
+        NodeUnderTest current = worker(random, Set.of(restored.id(), behind.id()));
+        long writingMillis = random.nextLong(1_500, 2_500);
+        long millis = random.nextLong(3_000, 6_000);
+        long from = System.nanoTime();
+        Runnable hold = () -> {
+            restored.snapshotDisk();
+            behind.kill();
+            Pause.millis(writingMillis);
+            current.kill();
+            restored.kill();
+            restored.restoreDisk();
+            restored.start();
+            behind.start();
+            Pause.millis(millis);
+        };
+        String what = "%s restored from a disk snapshot, with %s lagging and %s down"
+                .formatted(restored.id(), behind.id(), current.id());
+        return new ActiveFault(
+                FaultType.OLD_DISK,
+                what + lasts(millis),
+                Set.of(restored.id(), behind.id(), current.id()),
+                from,
+                hold,
+                current::start);
+    }
+
+    private ActiveFault restart(SplittableRandom random, NodeUnderTest worker) {
+        long millis = random.nextLong(0, 3_000);
+        long from = System.nanoTime();
+        if (!worker.stop()) {
+            findings.violation(worker.id() + " did not shut down gracefully in time");
+        }
+        return new ActiveFault(
+                FaultType.RESTART,
+                "graceful shutdown of " + worker.id() + lasts(millis),
+                Set.of(worker.id()),
+                from,
+                lasting(millis),
+                worker::start);
+    }
+
+    private ActiveFault fillDisk(SplittableRandom random, SmallDisk disk) {
+        boolean completely = random.nextBoolean();
+        long millis = random.nextLong(2_000, 6_000);
+        NodeUnderTest worker = cluster.node(TortureEnvironment.onSmallDisk(cluster.workerIds()));
+        long from = System.nanoTime();
+        if (completely) {
+            worker.allowExit();
+        }
+        disk.fill(completely ? 0 : LEFT_ON_DISK_BYTES);
+        String how = completely ? " completely full" : " filled beyond its reserve";
+        return new ActiveFault(
+                FaultType.FILL_DISK,
+                "disk of " + worker.id() + how + lasts(millis),
+                Set.of(worker.id()),
+                from,
+                lasting(millis),
+                () -> {
+                    disk.free();
+                    worker.restartAfterAllowedExit();
+                });
+    }
+
+    private ActiveFault targetAway(SplittableRandom random) {
+        long millis = random.nextLong(2_000, 15_000);
+        Path target = cluster.backupTarget();
+        Path away = target.resolveSibling("backup-away");
+        move(target, away);
+        return new ActiveFault(
+                FaultType.TARGET_AWAY,
+                "backup target unavailable" + lasts(millis),
+                Set.of(),
+                System.nanoTime(),
+                lasting(millis),
+                () -> move(away, target));
+    }
+
+    private static void move(Path from, Path to) {
+        try {
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String lasts(long millis) {
+        return " for %.1f s".formatted(millis / 1e3);
+    }
+
+    static Runnable lasting(long millis) {
+        return () -> Pause.millis(millis);
+    }
+}

@@ -1,0 +1,211 @@
+package io.quorate.acceptance.torture.fault;
+
+import io.quorate.acceptance.torture.client.Availability;
+import io.quorate.acceptance.torture.client.ClientWorkload;
+import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.torture.cluster.FaultType;
+import io.quorate.acceptance.torture.cluster.PartitionHealth;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.cli.Pause;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Injects faults one after another, each type equally often, with quiet periods in between. Occasionally two faults
+ * overlap.
+ */
+public final class FaultScheduler {
+    /** The time that the cluster may take to become healthy after all faults have ended. */
+    public static final Duration HEALTHY_LIMIT = Duration.ofSeconds(90);
+
+    private static final Duration WRITES_LIMIT = Duration.ofSeconds(20);
+    private static final long MIN_QUIET_MILLIS = 800;
+    private static final long MAX_QUIET_MILLIS = 2_500;
+    private static final int OVERLAP_ONE_IN = 4;
+
+    /** The faults that may overlap. They leave all disks intact, so two of them cannot lose data. */
+    private static final Set<FaultType> MAY_OVERLAP = EnumSet.of(
+            FaultType.KILL,
+            FaultType.KILL_CONTROLLER,
+            FaultType.PAUSE,
+            FaultType.PAUSE_CONTROLLER,
+            FaultType.CUT,
+            FaultType.TARGET_AWAY);
+
+    private final FaultInjector faults;
+    private final List<FaultType> kinds;
+    private final ControllerView view;
+    private final ClientWorkload workload;
+    private final Availability availability;
+    private final int partitions;
+    private final Violations findings;
+    private final Consumer<String> events;
+    private final List<FaultReport> reports = Collections.synchronizedList(new ArrayList<>());
+
+    public FaultScheduler(
+            FaultInjector faults,
+            Set<FaultType> kinds,
+            ControllerView view,
+            ClientWorkload workload,
+            Availability availability,
+            int partitions,
+            Violations findings,
+            Consumer<String> events) {
+        this.faults = faults;
+        this.kinds = kinds.stream().sorted().toList();
+        this.view = view;
+        this.workload = workload;
+        this.availability = availability;
+        this.partitions = partitions;
+        this.findings = findings;
+        this.events = events;
+    }
+
+    /** Injects faults until the time is up or the cluster fails to recover. */
+    public void run(long seed, Duration howLong) {
+        SplittableRandom seeds = new SplittableRandom(seed);
+        Deque<FaultType> next = new ArrayDeque<>();
+        long endNanos = System.nanoTime() + howLong.toNanos();
+        boolean healed = true;
+        while (healed && !kinds.isEmpty() && System.nanoTime() - endNanos < 0) {
+            SplittableRandom random = seeds.split();
+            if (next.isEmpty()) {
+                List<FaultType> shuffled = new ArrayList<>(kinds);
+                Collections.shuffle(shuffled, new Random(random.nextLong()));
+                next.addAll(shuffled);
+            }
+            healed = Pause.millis(random.nextLong(MIN_QUIET_MILLIS, MAX_QUIET_MILLIS))
+                    && injectAndRecover(next.removeFirst(), random);
+        }
+    }
+
+    /** Injects one or two faults and returns whether the cluster became healthy afterwards. */
+    private boolean injectAndRecover(FaultType kind, SplittableRandom random) {
+        PartitionHealth before = view.partitionHealth();
+        ActiveFault first = faults.inject(kind, random, Set.of());
+        events.accept(first.what());
+        Optional<ActiveFault> second = second(first, random);
+        Set<String> struck =
+                second.map(other -> union(first.affected(), other.affected())).orElse(first.affected());
+        workload.avoid(struck);
+        holdAndHeal(first, second);
+        long healedNanos = System.nanoTime();
+        String missing = view.awaitHealthy(HEALTHY_LIMIT);
+        workload.avoid(Set.of());
+        if (!missing.isEmpty()) {
+            findings.violation("the cluster is not healthy " + HEALTHY_LIMIT.toSeconds() + " s after the end of '"
+                    + first.what() + "'"
+                    + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + missing);
+        }
+        long wholeNanos = System.nanoTime();
+        long fromNanos = first.fromNanos() == ActiveFault.FROM_HEAL ? healedNanos : first.fromNanos();
+        Set<Integer> affected = affected(before, first, second);
+        awaitWrites(affected, healedNanos);
+        reports.add(report(first, second, affected, fromNanos, healedNanos, wholeNanos));
+        return missing.isEmpty();
+    }
+
+    /** Holds each fault for its duration, then undoes it. */
+    private static void holdAndHeal(ActiveFault first, Optional<ActiveFault> second) {
+        Optional<Thread> other = second.map(strike -> Thread.ofVirtual().start(() -> holdAndHeal(strike)));
+        holdAndHeal(first);
+        try {
+            if (other.isPresent()) {
+                other.get().join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void holdAndHeal(ActiveFault strike) {
+        strike.hold().run();
+        strike.heal().run();
+    }
+
+    private Optional<ActiveFault> second(ActiveFault first, SplittableRandom random) {
+        List<FaultType> candidates = kinds.stream()
+                .filter(MAY_OVERLAP::contains)
+                .filter(kind -> kind != first.kind())
+                .toList();
+        boolean wanted = random.nextInt(OVERLAP_ONE_IN) == 0;
+        long laterMillis = random.nextLong(0, 1_500);
+        if (!wanted || !MAY_OVERLAP.contains(first.kind()) || candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        FaultType kind = candidates.get(random.nextInt(candidates.size()));
+        Pause.millis(laterMillis);
+        ActiveFault second = faults.inject(kind, random, first.affected());
+        events.accept("  and " + second.what());
+        return Optional.of(second);
+    }
+
+    /**
+     * Returns the partitions led by an affected worker, or all partitions if the fault affects a controller or every
+     * node.
+     */
+    private Set<Integer> affected(PartitionHealth before, ActiveFault first, Optional<ActiveFault> second) {
+        Set<String> affected =
+                second.map(other -> union(first.affected(), other.affected())).orElse(first.affected());
+        boolean all = affected.isEmpty() || affected.stream().anyMatch(id -> id.startsWith("c"));
+        return all ? IntStream.range(0, partitions).boxed().collect(Collectors.toSet()) : before.ledBy(affected);
+    }
+
+    private static Set<String> union(Set<String> some, Set<String> others) {
+        Set<String> all = new java.util.TreeSet<>(some);
+        all.addAll(others);
+        return all;
+    }
+
+    private void awaitWrites(Set<Integer> affected, long sinceNanos) {
+        boolean written = ControllerView.await(
+                WRITES_LIMIT,
+                () -> affected.stream().allMatch(partition -> availability.writtenSince(partition, sinceNanos)));
+        if (!written) {
+            findings.violation("no write to partitions "
+                    + affected.stream()
+                            .filter(partition -> !availability.writtenSince(partition, sinceNanos))
+                            .toList() + " succeeded within " + WRITES_LIMIT.toSeconds()
+                    + " s although the cluster is healthy");
+        }
+    }
+
+    private FaultReport report(
+            ActiveFault first,
+            Optional<ActiveFault> second,
+            Set<Integer> affected,
+            long fromNanos,
+            long healedNanos,
+            long wholeNanos) {
+        long nowNanos = System.nanoTime();
+        TreeMap<Integer, Long> gaps = new TreeMap<>();
+        affected.forEach(partition ->
+                gaps.put(partition, availability.longestGapNanos(partition, fromNanos, nowNanos) / 1_000_000));
+        return new FaultReport(
+                second.map(other -> FaultReport.TWO_AT_ONCE).orElse(first.kind().written()),
+                first.what() + second.map(other -> " and " + other.what()).orElse(""),
+                (healedNanos - fromNanos) / 1_000_000,
+                (wholeNanos - healedNanos) / 1_000_000,
+                gaps);
+    }
+
+    /** Returns the faults injected so far. */
+    public List<FaultReport> reports() {
+        synchronized (reports) {
+            return List.copyOf(reports);
+        }
+    }
+}

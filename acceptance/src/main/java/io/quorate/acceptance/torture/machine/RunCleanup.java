@@ -1,0 +1,164 @@
+package io.quorate.acceptance.torture.machine;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.Signals;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Cleans up after killed runs: processes, network namespaces, mounts and the data in the run directory. */
+public final class RunCleanup {
+    private static final Path MOUNTS = Path.of("/proc/mounts");
+    private static final Path NAMESPACES = Path.of("/var/run/netns");
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+    private static final String MARKER_FILE = "torture.run";
+    private static final String ENDED = "ended";
+    private static final Duration END_LIMIT = Duration.ofSeconds(10);
+
+    private RunCleanup() {}
+
+    /** Cleans up after earlier runs and claims the directory for this run. */
+    public static void remove(Path directory) {
+        try {
+            if (Files.exists(directory.resolve(MARKER_FILE))) {
+                refuseIfInUse(directory);
+                killProcesses(directory);
+            }
+            if (SystemCommand.isRoot()) {
+                removeNamespaces();
+                removeInterfaces();
+                unmount();
+            }
+            emptyIfOwned(directory);
+            Files.createDirectories(directory);
+            Files.writeString(
+                    directory.resolve(MARKER_FILE), ProcessHandle.current().pid() + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Marks the run as finished and cleaned up. */
+    public static void markFinished(Path directory) {
+        try {
+            Files.writeString(directory.resolve(MARKER_FILE), ENDED + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void refuseIfInUse(Path directory) throws IOException {
+        String owner = Files.readString(directory.resolve(MARKER_FILE)).strip();
+        if (!owner.equals(ENDED) && !new RunTag(Long.parseLong(owner)).isOver()) {
+            throw new IllegalStateException("Process " + owner + " is using " + directory
+                    + ". Wait for it to exit, or choose another directory with --data.");
+        }
+    }
+
+    private static void killProcesses(Path directory) throws IOException {
+        ClusterDirectory cluster = new ClusterDirectory(directory);
+        for (Path node : children(directory)) {
+            cluster.node(String.valueOf(node.getFileName())).liveProcess().ifPresent(process -> {
+                try {
+                    Signals.send(process, Signals.Signal.KILL);
+                } catch (CommandFailedException ended) {
+                    return;
+                }
+                Signals.awaitExit(process, END_LIMIT);
+            });
+        }
+    }
+
+    /** Every process in a run's namespace was started by that run, so it is safe to kill. */
+    private static void removeNamespaces() throws IOException {
+        for (Path each : Files.isDirectory(NAMESPACES) ? children(NAMESPACES) : List.<Path>of()) {
+            String name = String.valueOf(each.getFileName());
+            if (RunTag.in(name).filter(RunTag::isOver).isPresent()) {
+                SystemCommand.run("ip", "netns", "pids", name)
+                        .output()
+                        .lines()
+                        .forEach(pid -> SystemCommand.run("/bin/sh", "-c", "kill -KILL " + pid));
+                SystemCommand.run("ip", "netns", "del", name);
+            }
+        }
+    }
+
+    private static void removeInterfaces() throws IOException {
+        for (Path each : Files.isDirectory(INTERFACES) ? children(INTERFACES) : List.<Path>of()) {
+            String name = String.valueOf(each.getFileName());
+            if (RunTag.in(name).filter(RunTag::isOver).isPresent()) {
+                SystemCommand.run("ip", "link", "del", name);
+            }
+        }
+    }
+
+    private static void unmount() throws IOException {
+        for (String line : Files.readAllLines(MOUNTS)) {
+            String[] words = line.split(" ", -1);
+            if (RunTag.in(words[0]).filter(RunTag::isOver).isPresent()) {
+                SystemCommand.run("umount", "-l", words[1].replace("\\040", " "));
+            }
+        }
+    }
+
+    /** Empties the directory, but only if a torture run created it. */
+    private static void emptyIfOwned(Path directory) throws IOException {
+        if (!Files.isDirectory(directory) || children(directory).isEmpty()) {
+            return;
+        }
+        if (!Files.exists(directory.resolve(MARKER_FILE))) {
+            throw new IllegalStateException(directory
+                    + " contains files that are not from a torture run. Choose another directory with --data.");
+        }
+        deleteAllIn(directory);
+    }
+
+    /** Deletes the contents of a directory. */
+    public static void deleteAllIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Files.delete(file);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult postVisitDirectory(Path visited, @org.jspecify.annotations.Nullable IOException e)
+                    throws IOException {
+                if (e != null) {
+                    throw e;
+                }
+                if (!visited.equals(directory)) {
+                    Files.delete(visited);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    private static List<Path> children(Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.sorted().toList();
+        }
+    }
+
+    /** Copies the contents of a directory into an empty directory. */
+    public static void copyAllIn(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+}

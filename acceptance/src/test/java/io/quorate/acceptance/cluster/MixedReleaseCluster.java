@@ -1,0 +1,206 @@
+package io.quorate.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.PemDirectory;
+import io.quorate.server.tls.Subject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Three controllers and four workers, each a separate process that may run a different distribution. */
+public final class MixedReleaseCluster implements AutoCloseable {
+    public static final List<String> ALL = List.of("c1", "c2", "c3", "w1", "w2", "w3", "w4");
+    public static final String JOINER = "c9";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final JsonMapper MAPPER = new JsonMapper();
+
+    private final int port = PortBlock.free();
+    private final Path directory = Quorate.freshDirectory("parts");
+    private final Map<String, Process> running = new TreeMap<>();
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Path certificates;
+    private final boolean strict;
+    private final Thread atExit = new Thread(() -> running.values().forEach(Process::destroyForcibly));
+
+    /** Starts all nodes from this distribution, with the certificates in a directory. */
+    public MixedReleaseCluster(Path dist, Path certificates) {
+        this(dist, certificates, false);
+    }
+
+    /** @param strict whether they required TLS before they were stopped */
+    public MixedReleaseCluster(Path dist, Path certificates, boolean strict) {
+        this.certificates = certificates;
+        this.strict = strict;
+        Runtime.getRuntime().addShutdownHook(atExit);
+        ALL.forEach(id -> running.put(id, start(id, dist)));
+    }
+
+    /** Issues a node's certificate into its directory. */
+    public static void certify(Path certificates, String id, CertificateAuthority trusted, CertificateAuthority signer)
+            throws Exception {
+        Subject.Kind kind = id.startsWith("c") ? Subject.Kind.CONTROLLER : Subject.Kind.WORKER;
+        CertificateAuthority.Issued issued =
+                signer.issue(new Subject(kind, id), List.of("127.0.0.1"), Duration.ofDays(60));
+        new PemDirectory(certificates.resolve(id)).write(trusted, issued);
+    }
+
+    private Process start(String id, Path dist) {
+        List<String> command =
+                new ArrayList<>(List.of(dist.resolve("bin/quorate").toString()));
+        command.add(id.startsWith("c") ? "controller" : "worker");
+        command.addAll(List.of("--id", id, "--port", Integer.toString(port(id))));
+        command.addAll(List.of("--data-dir", directory.resolve(id).toString()));
+        command.addAll(flags(id));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(output(id)));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("QUORATE_JAVA_OPTS", Quorate.SHORT_LIVED);
+        builder.environment().put("TLS_DIR", certificates.toString());
+        try {
+            if (strict) {
+                Files.createDirectories(directory.resolve(id).resolve(".quorate"));
+                Files.write(directory.resolve(id).resolve(".quorate/tls-required"), new byte[0]);
+            }
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<String> flags(String id) {
+        if (id.equals(JOINER)) {
+            return List.of("--join", "yes");
+        }
+        return id.startsWith("c")
+                ? List.of("--controllers", group("%s@127.0.0.1:%d:%d"), "--partitions", "8")
+                : List.of("--controller", group("http://127.0.0.1:%2$d"), "--redis-port", "off");
+    }
+
+    /** Starts an additional controller that waits to be added, and returns its address. */
+    public String startJoiner(Path dist) {
+        running.put(JOINER, start(JOINER, dist));
+        await(JOINER + " responds")
+                .atMost(TIMEOUT)
+                .until(() -> !get(JOINER, "/health").isEmpty());
+        return address(JOINER);
+    }
+
+    private java.io.File output(String id) {
+        return directory.resolve(id + ".txt").toFile();
+    }
+
+    private String group(String form) {
+        return String.join(
+                ",",
+                ALL.stream()
+                        .filter(id -> id.startsWith("c"))
+                        .map(id -> form.formatted(id, port(id), port(id) + 1_000))
+                        .toList());
+    }
+
+    private int port(String id) {
+        int number = Integer.parseInt(id.substring(1));
+        return id.startsWith("w") || id.equals(JOINER) ? port + number : port + (number - 1) * 100;
+    }
+
+    public String address(String id) {
+        return (strict ? "https" : "http") + "://127.0.0.1:" + port(id);
+    }
+
+    /** Shuts a node down gracefully, restarts it from this distribution, and waits until the cluster is healthy. */
+    public void replace(String id, Path dist) {
+        stop(id);
+        running.put(id, start(id, dist));
+        awaitHealthy();
+    }
+
+    private void stop(String id) {
+        Process process = Objects.requireNonNull(running.get(id));
+        assertThat(process).as("%s was still running", id).matches(Process::isAlive);
+        process.destroy();
+        try {
+            assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .as("%s stops", id)
+                    .isTrue();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Restarts a node that is expected to exit, and returns its output. */
+    public String endOfStart(String id, Path dist) throws IOException {
+        stop(id);
+        Process process = start(id, dist);
+        running.put(id, process);
+        await(id + " exits").atMost(TIMEOUT).until(() -> !process.isAlive());
+        return Files.readString(output(id).toPath());
+    }
+
+    /** Waits until a node has printed the text. */
+    public void awaitPrinted(String id, String text) {
+        await(id + " prints " + text)
+                .atMost(TIMEOUT)
+                .until(() -> Files.readString(output(id).toPath()).contains(text));
+    }
+
+    /** Waits until every node is ready and every partition has a leader and all its replicas. */
+    public void awaitHealthy() {
+        await("all nodes are up and every partition is healthy").atMost(TIMEOUT).untilAsserted(() -> {
+            for (String id : ALL) {
+                assertThat(get(id, "/health").path("ready").asBoolean(false))
+                        .as(id)
+                        .isTrue();
+            }
+            JsonNode summary = get("c1", "/partitions").path("summary");
+            assertThat(summary.path("partitions").asInt(0)).isEqualTo(8);
+            assertThat(List.of("underReplicated", "leaderless", "moving"))
+                    .as("summary %s", summary)
+                    .allMatch(each -> summary.path(each).asInt(-1) == 0);
+        });
+    }
+
+    /** Returns the cluster's feature level. */
+    public int level() {
+        return get("c1", "/health").path("clusterLevel").asInt(0);
+    }
+
+    private JsonNode get(String id, String target) {
+        try {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(address(id) + target))
+                    .timeout(TIMEOUT)
+                    .build();
+            return MAPPER.readTree(http.send(request, BodyHandlers.ofString()).body());
+        } catch (IOException unanswered) {
+            return MAPPER.createObjectNode();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        running.values().forEach(Process::destroyForcibly);
+        Runtime.getRuntime().removeShutdownHook(atExit);
+        http.close();
+    }
+}

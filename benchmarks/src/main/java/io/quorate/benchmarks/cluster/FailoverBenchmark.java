@@ -1,0 +1,57 @@
+package io.quorate.benchmarks.cluster;
+
+import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.LostWriteException;
+import io.quorate.benchmarks.load.ReadBackResult;
+import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.benchmarks.peers.StoreKind;
+import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.peers.Workspace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Measures failover by repeatedly killing leaders under load. */
+public final class FailoverBenchmark {
+    private static final int WORKERS = 3;
+    private static final Load WRITES = Load.parse("put:64");
+
+    /** Coprime with the number of partitions, so that every partition is visited. */
+    private static final int STEP = 11;
+
+    private FailoverBenchmark() {}
+
+    /**
+     * Starts a cluster and kills the leaders of {@code kills} partitions, one after another.
+     *
+     * @param received receives each measurement
+     * @throws LostWriteException if an acknowledged write is missing afterwards
+     */
+    public static List<Outage> kill(Workspace workspace, int kills, Consumer<Outage> received) {
+        List<Outage> outages = new ArrayList<>();
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+            cluster.generator(Subject.QUORATE).fill();
+            LeaderKiller each = new LeaderKiller(cluster, view);
+            try (SteadyLoad load = new SteadyLoad(cluster, WRITES)) {
+                for (int i = 0; i < kills; i++) {
+                    Outage outage = each.killLeader(i * STEP);
+                    load.spread();
+                    received.accept(outage);
+                    outages.add(outage);
+                }
+            }
+            check(cluster.generator(Subject.QUORATE));
+        }
+        return outages;
+    }
+
+    /** Verifies the acknowledged writes. */
+    static void check(LoadGenerator clients) {
+        ReadBackResult findings = clients.readBack();
+        if (findings.lost() > 0) {
+            throw new LostWriteException(findings.text());
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.benchmarks.cluster;
+
+import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.load.MeasurementListener;
+import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.benchmarks.peers.ResourceUsage;
+import io.quorate.benchmarks.peers.StoreKind;
+import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.peers.Workspace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Measures throughput, resource use, failover and restart of a cluster filled with the workspace's keys. */
+public final class KeyCountBenchmark {
+    private static final int WORKERS = 3;
+    private static final Load FILL = Load.parse("put:64x16");
+    private static final Load WRITES = Load.parse("put:64");
+    private static final Load READS = Load.parse("get:64");
+    private static final Timing TIMING = new Timing(Duration.ofSeconds(5), Duration.ofSeconds(10), 0);
+
+    private KeyCountBenchmark() {}
+
+    /**
+     * @param events receives progress messages
+     * @param flags additional flags for {@code quorate up}
+     */
+    public static KeyCountResult measure(Workspace workspace, Consumer<String> events, String... flags) {
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES, flags);
+                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+            long beginNanos = System.nanoTime();
+            cluster.generator(Subject.QUORATE).fill(FILL);
+            double fillSeconds = (System.nanoTime() - beginNanos) / 1e9;
+            events.accept("%,d keys written in %.1f s".formatted(workspace.keys(), fillSeconds));
+            LoadResult writes = load(cluster, WRITES, events);
+            LoadResult reads = load(cluster, READS, events);
+            ResourceUsage cost = new ResourceUsage(cluster.processes());
+            long memoryBytes = cost.memoryBytes();
+            cost.awaitQuiet();
+            long diskBytes = diskBytes(cluster.data());
+            Outage outage = new LeaderKiller(cluster, view).killLeader(0);
+            events.accept(outage.text());
+            cluster.restart();
+            double startSeconds = cluster.startTime().toMillis() / 1e3;
+            events.accept("cluster restarted in %.1f s".formatted(startSeconds));
+            FailoverBenchmark.check(cluster.generator(Subject.QUORATE));
+            return new KeyCountResult(
+                    workspace.keys(), fillSeconds, writes, reads, memoryBytes, diskBytes, outage, startSeconds);
+        }
+    }
+
+    private static LoadResult load(QuorateStore cluster, Load load, Consumer<String> events) {
+        LoadResult result = cluster.generator(Subject.QUORATE).run(load, TIMING, MeasurementListener.NONE);
+        events.accept(result.text());
+        return result;
+    }
+
+    /** Returns the total size of all files, ignoring any that are deleted concurrently. */
+    private static long diskBytes(Path directory) {
+        AtomicLong sum = new AtomicLong();
+        try {
+            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    sum.addAndGet(attributes.size());
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException removed) {
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return sum.get();
+    }
+}

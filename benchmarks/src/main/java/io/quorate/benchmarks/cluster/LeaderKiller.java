@@ -1,0 +1,85 @@
+package io.quorate.benchmarks.cluster;
+
+import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.ClusterControl;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.NodeProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Kills and restarts partition leaders, one at a time. */
+final class LeaderKiller {
+    private static final Duration WRITABLE_LIMIT = Duration.ofSeconds(60);
+    private static final Duration HEALTHY_TIMEOUT = Duration.ofMinutes(10);
+
+    /** The probe must succeed once before the kill, so that its connection setup is not measured. */
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(30);
+
+    private final QuorateStore cluster;
+    private final ClusterProbe view;
+    private final ClusterDirectory directory;
+
+    LeaderKiller(QuorateStore cluster, ClusterProbe view) {
+        this.cluster = cluster;
+        this.view = view;
+        this.directory = new ClusterDirectory(cluster.data());
+    }
+
+    /**
+     * Kills the partition's leader with SIGKILL and restarts it. The cluster is healthy before and on return.
+     *
+     * @param partition taken modulo the number of partitions
+     */
+    Outage killLeader(int partition) {
+        ClusterStatus before = awaitHealthy();
+        int affected = partition % before.partitionCount();
+        String victim = before.leader(affected).orElseThrow();
+        long starts = starts(before, victim);
+        Duration unwritable;
+        try (WriteProbe probe = new WriteProbe(others(victim), affected, before.partitionCount())) {
+            probe.acknowledgedAfter(System.nanoTime(), PROBE_LIMIT);
+            kill(victim);
+            unwritable = probe.acknowledgedAfter(System.nanoTime(), WRITABLE_LIMIT);
+        }
+        long startedNanos = System.nanoTime();
+        start(victim);
+        view.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(cluster.workers()) && starts(now, victim) > starts);
+        return new Outage(affected, victim, unwritable.toNanos() / 1e6, (System.nanoTime() - startedNanos) / 1e6);
+    }
+
+    private ClusterStatus awaitHealthy() {
+        return view.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(cluster.workers()));
+    }
+
+    private static long starts(ClusterStatus standing, String worker) {
+        return standing.worker(worker).map(ClusterStatus.Worker::starts).orElse(0L);
+    }
+
+    private List<String> others(String victim) {
+        return IntStream.rangeClosed(1, cluster.workers())
+                .filter(number -> !victim.equals("w" + number))
+                .mapToObj(cluster::worker)
+                .toList();
+    }
+
+    private void kill(String worker) {
+        // Signal the process directly: running a command would add to the measured time.
+        directory
+                .node(worker)
+                .liveProcess()
+                .map(NodeProcess::pid)
+                .flatMap(ProcessHandle::of)
+                .orElseThrow(() -> new IllegalStateException(worker + " is not running."))
+                .destroyForcibly();
+    }
+
+    private void start(String worker) {
+        try {
+            new ClusterControl(directory).start(worker);
+        } catch (CommandFailedException refused) {
+            throw new IllegalStateException(refused.getMessage(), refused);
+        }
+    }
+}

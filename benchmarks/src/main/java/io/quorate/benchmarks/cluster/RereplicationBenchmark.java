@@ -1,0 +1,89 @@
+package io.quorate.benchmarks.cluster;
+
+import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.load.MeasurementListener;
+import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.benchmarks.peers.StoreKind;
+import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.ClusterControl;
+import io.quorate.cli.cluster.ClusterDirectory;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Measures re-replication after one of four workers is stopped permanently. */
+public final class RereplicationBenchmark {
+    private static final int WORKERS = 4;
+    private static final int LEFT = WORKERS - 1;
+    private static final String LOST = "w" + WORKERS;
+    private static final double MEBI = 1 << 20;
+
+    private static final Load WRITES = Load.parse("put:64");
+    private static final Timing BASELINE = new Timing(Duration.ofSeconds(10), Duration.ofSeconds(10), 0);
+
+    /** The controller declares a worker down after HEARTBEAT_TIMEOUT. */
+    private static final Duration DOWN_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final Duration HEALED_LIMIT = Duration.ofMinutes(20);
+
+    private RereplicationBenchmark() {}
+
+    /**
+     * Starts and fills a cluster, stops a worker, and measures the re-replication.
+     *
+     * @param events receives progress messages
+     */
+    public static TransferResult measure(Workspace workspace, Consumer<String> events) {
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+            events.accept("Filling four workers…");
+            cluster.generator(Subject.QUORATE).fill();
+            ClusterStatus before = view.await("healthy", HEALED_LIMIT, now -> now.isHealthy(WORKERS));
+            events.accept("Measuring baseline writes…");
+            LoadGenerator clients = cluster.throughFirst(LEFT);
+            LoadResult calm = clients.run(WRITES, BASELINE, MeasurementListener.NONE);
+            events.accept("Stopping " + LOST + " and waiting until it is declared down…");
+            stop(cluster);
+            view.await("without " + LOST, DOWN_TIMEOUT, RereplicationBenchmark::isDeclaredDown);
+            events.accept("Re-replicating…");
+            TransferResult copying = TransferResult.measure(
+                    copiedMebibytes(workspace, before, LOST),
+                    calm,
+                    span -> clients.run(WRITES, new Timing(Duration.ZERO, HEALED_LIMIT, 0), span),
+                    () -> view.await("healthy again", HEALED_LIMIT, now -> now.isHealthy(LEFT)));
+            FailoverBenchmark.check(clients);
+            return copying;
+        }
+    }
+
+    private static void stop(QuorateStore cluster) {
+        try {
+            new ClusterControl(new ClusterDirectory(cluster.data())).stop(LOST);
+        } catch (CommandFailedException refused) {
+            throw new IllegalStateException(refused.getMessage(), refused);
+        }
+    }
+
+    private static boolean isDeclaredDown(ClusterStatus now) {
+        return now.worker(LOST).filter(worker -> worker.status().equals("down")).isPresent();
+    }
+
+    /** Returns the size of the worker's share of the data. */
+    static double copiedMebibytes(Workspace workspace, ClusterStatus before, String worker) {
+        double share =
+                before.worker(worker).map(ClusterStatus.Worker::holds).orElse(0) / (double) before.partitionCount();
+        return share * mebibytes(workspace);
+    }
+
+    /** Returns the total size of all keys and values. */
+    static double mebibytes(Workspace workspace) {
+        return (double) workspace.keys()
+                * (Content.KEY_BYTES + workspace.content().valueBytes())
+                / MEBI;
+    }
+}

@@ -1,0 +1,73 @@
+package io.quorate.benchmarks.load;
+
+import io.quorate.benchmarks.wire.Content;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Generates load on one store and tracks the acknowledged writes. Every run terminates: an unreachable or unresponsive
+ * store causes a {@link LostServerException}. Not thread-safe.
+ */
+public final class LoadGenerator {
+    private static final Duration GRACE = Duration.ofSeconds(30);
+    private static final Duration FILL_LIMIT = Duration.ofMinutes(5);
+    private static final Duration FILL_LIMIT_PER_KEY = Duration.ofNanos(500_000);
+    private static final Load FILL = new Load(WorkloadType.PUT, 256, 1);
+    private static final Load READ_BACK = new Load(WorkloadType.GET, 64, 1);
+
+    private final Driver driver;
+    private final Routing spread;
+    private final WriteTracker ledger;
+    private long seed;
+
+    private LoadGenerator(Driver driver, Routing spread, WriteTracker ledger) {
+        this.driver = driver;
+        this.spread = spread;
+        this.ledger = ledger;
+    }
+
+    private static WriteTracker ledger(int keys) {
+        return new WriteTracker(keys, System.currentTimeMillis());
+    }
+
+    /** A generator that writes to sockets. */
+    public static LoadGenerator over(Routing spread, WireFactory wires, int keys) {
+        return new LoadGenerator(new SocketDriver(spread, wires), spread, ledger(keys));
+    }
+
+    /** Returns a generator that uses the Java client, which routes to the leaders itself. */
+    public static LoadGenerator throughClient(List<String> addresses, Content content, int keys) {
+        return new LoadGenerator(new ClientDriver(addresses, content), Routing.any(List.of()), ledger(keys));
+    }
+
+    /** Returns a generator with another routing or protocol that shares this one's keys and acknowledged writes. */
+    public LoadGenerator withRouting(Routing otherSpread, WireFactory wires) {
+        return new LoadGenerator(new SocketDriver(otherSpread, wires), otherSpread, ledger);
+    }
+
+    /** Writes every key once. */
+    public void fill() {
+        fill(FILL);
+    }
+
+    /** Writes every key once, with the given connections and pipeline depth. */
+    public void fill(Load width) {
+        driver.run(new FillWorkload(ledger), width, FILL_LIMIT.plus(FILL_LIMIT_PER_KEY.multipliedBy(ledger.keys())));
+    }
+
+    /** Puts the load on the store and measures it. */
+    public LoadResult run(Load load, Timing timing, MeasurementListener span) {
+        KeyChoice choice = new KeyChoice(load.kind(), spread, ledger, ++seed);
+        TimedLoad workload = new TimedLoad(load, choice, ledger, timing, span);
+        driver.run(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
+        return workload.result();
+    }
+
+    /** Verifies a sample of the acknowledged writes. */
+    public ReadBackResult readBack() {
+        ReadBack workload = new ReadBack(ledger);
+        int request = workload.size();
+        driver.run(workload, READ_BACK, FILL_LIMIT);
+        return workload.findings(request);
+    }
+}

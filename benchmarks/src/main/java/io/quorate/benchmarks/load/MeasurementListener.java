@@ -1,0 +1,24 @@
+package io.quorate.benchmarks.load;
+
+/** Observes the measured interval of a load. Called on the load generator's thread. */
+public interface MeasurementListener {
+    /** A listener that does nothing. */
+    MeasurementListener NONE = new MeasurementListener() {
+        @Override
+        public void onStart() {}
+
+        @Override
+        public void onEnd() {}
+    };
+
+    /** Called when the warm-up ends. */
+    void onStart();
+
+    /** Called when no more requests will be sent. */
+    void onEnd();
+
+    /** Whether the load should stop early. */
+    default boolean shouldStop() {
+        return false;
+    }
+}

@@ -1,0 +1,48 @@
+package io.quorate.benchmarks.load;
+
+/**
+ * Schedules requests.
+ *
+ * <p>In a closed loop, a request is sent when a connection is free. In an open loop, each request has a scheduled time
+ * from which its latency is measured, so a server stall counts against every request that was due during it. This
+ * avoids coordinated omission. Not thread-safe.
+ */
+final class RequestSchedule {
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final double perSecond;
+    private final long beginNanos;
+    private long sent;
+
+    /**
+     * @param perSecond 0 for a closed loop
+     */
+    RequestSchedule(double perSecond, long beginNanos) {
+        this.perSecond = perSecond;
+        this.beginNanos = beginNanos;
+    }
+
+    boolean isOpen() {
+        return perSecond > 0;
+    }
+
+    boolean isDue(long nowNanos) {
+        return !isOpen() || nowNanos - dueNanos() >= 0;
+    }
+
+    /** Consumes the next request and returns the time from which its latency is measured. */
+    long take(long nowNanos) {
+        long due = isOpen() ? dueNanos() : nowNanos;
+        sent++;
+        return due;
+    }
+
+    /** Returns the number of requests that are overdue. */
+    long overdue(long nowNanos) {
+        return isOpen() ? Math.max(0, (long) ((nowNanos - beginNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
+    }
+
+    private long dueNanos() {
+        return beginNanos + (long) (sent / perSecond * NANOS_PER_SECOND);
+    }
+}

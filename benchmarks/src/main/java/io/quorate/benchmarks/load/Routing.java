@@ -1,0 +1,37 @@
+package io.quorate.benchmarks.load;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/**
+ * Assigns servers and keys to connections.
+ *
+ * @param groups assigned to connections round-robin
+ */
+public record Routing(List<Group> groups) {
+    /**
+     * A server and the keys to request from it.
+     *
+     * @param keys the key numbers; empty means all keys
+     */
+    public record Group(InetSocketAddress address, List<Integer> keys) {}
+
+    public Routing {
+        groups = List.copyOf(groups);
+    }
+
+    /** Sends any key to any server. */
+    public static Routing any(List<InetSocketAddress> addresses) {
+        return new Routing(
+                addresses.stream().map(address -> new Group(address, List.of())).toList());
+    }
+
+    /** Returns the keys of a connection; empty means all keys. */
+    List<Integer> keys(int connection) {
+        return groups.isEmpty() ? List.of() : group(connection).keys();
+    }
+
+    Group group(int connection) {
+        return groups.get(connection % groups.size());
+    }
+}

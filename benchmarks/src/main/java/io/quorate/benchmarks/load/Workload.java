@@ -1,0 +1,29 @@
+package io.quorate.benchmarks.load;
+
+/** Produces requests and receives their results. Called by one thread at a time. */
+interface Workload {
+    /**
+     * Fills in the next request of a connection.
+     *
+     * @return whether a request is due now
+     */
+    boolean next(int connection, Request request);
+
+    /**
+     * Handles a completed request; {@link Request#found} holds the result of a read.
+     *
+     * @return whether the request was turned into a follow-up request that must be sent
+     */
+    boolean done(Request request);
+
+    /** Handles a request that failed or has an unknown outcome. */
+    void failed(Request request, String why);
+
+    /** Whether no more requests will be produced. */
+    boolean isFinished();
+
+    /** Whether requests follow a fixed schedule (open loop). */
+    default boolean isPaced() {
+        return false;
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.benchmarks.load;
+
+import java.util.Arrays;
+
+/**
+ * Tracks acknowledged writes so that they can be verified later. Not thread-safe.
+ *
+ * <p>Writes are numbered as they start, and each value contains that number as its stamp. Overlapping writes to one key
+ * may take effect in any order; they form a generation, identified by its first stamp. All writes of earlier
+ * generations were acknowledged before it started, so once any write of a generation is acknowledged, a read must not
+ * return a lower stamp than the generation's.
+ */
+final class WriteTracker {
+    private static final int STAMPS_PER_MILLI_BITS = 20;
+
+    private long last;
+    private int[] open;
+    private long[] generations;
+    private long[] oldest;
+    private int keys;
+
+    /**
+     * @param keys the initial number of keys
+     * @param nowMillis the wall-clock time, which makes stamps greater than those left by an earlier run
+     */
+    WriteTracker(int keys, long nowMillis) {
+        this.keys = keys;
+        this.last = nowMillis << STAMPS_PER_MILLI_BITS;
+        this.open = new int[keys];
+        this.generations = new long[keys];
+        this.oldest = new long[keys];
+    }
+
+    int keys() {
+        return keys;
+    }
+
+    /** Adds a key. */
+    int insert() {
+        if (keys == open.length) {
+            int more = keys + keys / 2 + 1;
+            open = Arrays.copyOf(open, more);
+            generations = Arrays.copyOf(generations, more);
+            oldest = Arrays.copyOf(oldest, more);
+        }
+        return keys++;
+    }
+
+    /** Records the start of a write and assigns its stamp. */
+    void started(Request request) {
+        request.stamp = ++last;
+        if (open[request.key]++ == 0) {
+            generations[request.key] = request.stamp;
+        }
+        request.generation = generations[request.key];
+    }
+
+    /** Records an acknowledged write. A write with an unknown outcome stays open, because it may take effect later. */
+    void acknowledged(Request request) {
+        open[request.key]--;
+        oldest[request.key] = Math.max(oldest[request.key], request.generation);
+    }
+
+    /** Returns the lowest stamp that a read may return, or 0 if no write was acknowledged. */
+    long oldest(int key) {
+        return oldest[key];
+    }
+}

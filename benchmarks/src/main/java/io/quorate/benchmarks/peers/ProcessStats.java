@@ -1,0 +1,59 @@
+package io.quorate.benchmarks.peers;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads the CPU time and memory of a process from {@code /proc}. */
+public final class ProcessStats {
+    /** Linux reports times in hundredths of a second (USER_HZ), regardless of the kernel's tick rate. */
+    private static final long MICROS_PER_TICK = 10_000;
+
+    private static final int USER_TIME = 11;
+    private static final int CHILDREN_TIME = 13;
+    private static final int TIMES_END = 15;
+    private static final long KIBI = 1_024;
+
+    private ProcessStats() {}
+
+    /** Returns the CPU microseconds of the process and its exited children, or 0 if it has exited. */
+    public static long cpuMicros(long pid) {
+        return cpuMicros(text(pid, "stat"), USER_TIME);
+    }
+
+    /** Returns the CPU microseconds of this process's exited children. */
+    static long endedChildrenMicros() {
+        return cpuMicros(text(ProcessHandle.current().pid(), "stat"), CHILDREN_TIME);
+    }
+
+    /** Parses {@code /proc/PID/stat}. Its second field is a name in parentheses that may contain any character. */
+    static long cpuMicros(String stat, int from) {
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+        long ticks = 0;
+        for (int i = from; i < TIMES_END && i < fields.length; i++) {
+            ticks += Long.parseLong(fields[i]);
+        }
+        return ticks * MICROS_PER_TICK;
+    }
+
+    /** Returns the proportional set size (PSS) of the process, or 0 if it has exited. */
+    public static long memoryBytes(long pid) {
+        return memoryBytes(text(pid, "smaps_rollup"));
+    }
+
+    static long memoryBytes(String rollup) {
+        return rollup.lines()
+                .filter(line -> line.startsWith("Pss:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIBI)
+                .sum();
+    }
+
+    private static String text(long pid, String file) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(pid), file), StandardCharsets.UTF_8);
+        } catch (IOException gone) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.benchmarks.peers;
+
+import io.quorate.benchmarks.load.MeasurementListener;
+import io.quorate.cli.Pause;
+import java.util.List;
+
+/**
+ * Measures the CPU time and memory of a store's processes during a load. The set of processes is fixed at construction.
+ */
+public final class ResourceUsage implements MeasurementListener {
+    private static final long POLL_MILLIS = 200;
+    private static final int MAX_POLLS = 25;
+
+    /** Servers that use less than a tenth of a core count as idle. */
+    private static final long QUIET_MICROS = POLL_MILLIS * 1_000 / 10;
+
+    private final List<ProcessHandle> processes;
+    private long beginMicros;
+    private long endMicros;
+
+    public ResourceUsage(List<ProcessHandle> processes) {
+        this.processes = List.copyOf(processes);
+    }
+
+    @Override
+    public void onStart() {
+        beginMicros = cpuMicros();
+    }
+
+    @Override
+    public void onEnd() {
+        endMicros = cpuMicros();
+    }
+
+    /** Returns the CPU time used in the measured interval. */
+    long micros() {
+        return endMicros - beginMicros;
+    }
+
+    /** Returns the current proportional set size (PSS) of all processes. */
+    public long memoryBytes() {
+        return processes.stream()
+                .mapToLong(process -> ProcessStats.memoryBytes(process.pid()))
+                .sum();
+    }
+
+    private long cpuMicros() {
+        long sum = 0;
+        for (ProcessHandle process : processes) {
+            sum += ProcessStats.cpuMicros(process.pid());
+        }
+        return sum;
+    }
+
+    /** Waits up to five seconds for the servers to finish their background work. */
+    public void awaitQuiet() {
+        long before = cpuMicros();
+        for (int i = 0; i < MAX_POLLS && Pause.millis(POLL_MILLIS); i++) {
+            long now = cpuMicros();
+            if (now - before <= QUIET_MICROS) {
+                return;
+            }
+            before = now;
+        }
+    }
+}

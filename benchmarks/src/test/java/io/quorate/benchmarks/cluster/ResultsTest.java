@@ -1,0 +1,51 @@
+package io.quorate.benchmarks.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.report.SummaryRow;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+
+class ResultsTest {
+    @Test
+    void theMedianAndTheLongestOutageAreReported() {
+        List<Outage> outages = DoubleStream.of(900, 300, 2_500, 400)
+                .mapToObj(millis -> new Outage(1, "w1", millis, 1_000))
+                .toList();
+        List<SummaryRow> goals = RecoverySummary.of(outages);
+        assertThat(goals).extracting(goal -> goal.measured().median()).containsExactly(0.4, 2.5);
+        assertThat(goals).extracting(SummaryRow::isReached).containsExactly(true, false);
+    }
+
+    @Test
+    void transferSpeedIsInDecimalMegabytesPerSecond() {
+        TransferResult copying = new TransferResult(100, 2, result(10_000), result(25_000));
+        assertThat(copying.megabytesPerSecond()).isBetween(52.4, 52.5);
+        assertThat(copying.slowdown()).isEqualTo(2.5);
+        assertThat(RecoverySummary.of(copying)).allMatch(SummaryRow::isReached);
+    }
+
+    @Test
+    void eachNumberOfKeysIsARow() {
+        KeyCountResult figures = new KeyCountResult(
+                1_000_000, 20, result(10_000), result(5_000), 3L << 20, 5L << 20, new Outage(0, "w1", 250, 1_500), 4);
+        assertThat(KeyCountResult.table(List.of(figures)))
+                .endsWith(
+                        "| 1,000,000 | 20.0 s | 100 | 10.0 ms | 100 | 5.0 ms | 3 MiB | 5 MiB | 0.25 s | 1.5 s | 4.0 s |");
+    }
+
+    @Test
+    void aProbeWritesToItsPartition() {
+        byte[] key = WriteProbe.key(63, 64).getBytes(StandardCharsets.US_ASCII);
+        assertThat(new Partitioning(64).of(Bytes.copyOf(key))).isEqualTo(63);
+    }
+
+    private static LoadResult result(double p99Micros) {
+        return new LoadResult("put:64", 1, 100, 100, 0, 0, 0, new LoadResult.Latency(1, 1, p99Micros, 1, 1), "");
+    }
+}

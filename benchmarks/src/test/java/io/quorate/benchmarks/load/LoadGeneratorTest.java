@@ -1,0 +1,114 @@
+package io.quorate.benchmarks.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.benchmarks.LoopbackStore;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.Wait;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class LoadGeneratorTest {
+    private static final int KEYS = 500;
+    private static final Content CONTENT = new Content(20);
+    private static final Timing SHORT = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 0);
+
+    @Test
+    void everyWorkloadCompletesAndIsReadBack() throws IOException {
+        try (LoopbackStore store = LoopbackStore.honest()) {
+            LoadGenerator generator = generator(store.address());
+            generator.fill();
+            assertThat(store.commands()).isEqualTo(KEYS);
+            for (String load : List.of("put:4x3", "get:4", "ycsb-a:2", "ycsb-d:2", "ycsb-f:2x2")) {
+                LoadResult result = generator.run(Load.parse(load), SHORT, MeasurementListener.NONE);
+                assertThat(result.operations()).as(load).isPositive();
+                assertThat(result.refused()).as(load).isZero();
+                assertThat(result.latency().p50()).as(load).isPositive();
+            }
+            ReadBackResult findings = generator.readBack();
+            assertThat(findings.lost()).as(findings.text()).isZero();
+            assertThat(findings.read()).isGreaterThanOrEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void anOpenLoopSendsAtTheConfiguredRate() throws IOException {
+        try (LoopbackStore store = LoopbackStore.honest()) {
+            Timing paced = new Timing(Duration.ZERO, Duration.ofMillis(500), 1_000);
+            LoadResult result = generator(store.address()).run(Load.parse("put:8"), paced, MeasurementListener.NONE);
+            assertThat(result.operations() + result.unsent()).isBetween(400L, 501L);
+        }
+    }
+
+    @Test
+    void openLoopLatencyIncludesQueueingTime() throws IOException {
+        try (LoopbackStore store = LoopbackStore.honest()) {
+            Timing tooFast = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 10_000_000);
+            LoadResult result = generator(store.address()).run(Load.parse("put:8"), tooFast, MeasurementListener.NONE);
+
+            assertThat(result.latency().p50()).isGreaterThan(10_000);
+        }
+    }
+
+    @Test
+    void aListenerCanStopALoadEarly() throws IOException {
+        MeasurementListener atOnce = new MeasurementListener() {
+            @Override
+            public void onStart() {}
+
+            @Override
+            public void onEnd() {}
+
+            @Override
+            public boolean shouldStop() {
+                return true;
+            }
+        };
+        try (LoopbackStore store = LoopbackStore.honest()) {
+            Timing anHour = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
+            assertThat(generator(store.address())
+                            .run(Load.parse("put:2"), anHour, atOnce)
+                            .seconds())
+                    .isLessThan(30);
+        }
+    }
+
+    @Test
+    void aLostWriteIsFound() throws IOException {
+        try (LoopbackStore store = LoopbackStore.forgetting("key-000000000042")) {
+            LoadGenerator generator = generator(store.address());
+            generator.fill();
+            ReadBackResult findings = generator.readBack();
+            assertThat(findings.lost()).isOne();
+            assertThat(findings.text()).startsWith("LOST").contains("key 42").contains("found nothing");
+        }
+    }
+
+    @Test
+    void aLostServerEndsTheRun() throws IOException {
+        try (LoopbackStore store = LoopbackStore.endingAfter(KEYS / 2)) {
+            LoadGenerator generator = generator(store.address());
+            assertThatThrownBy(generator::fill).isInstanceOf(LostServerException.class);
+        }
+    }
+
+    @Test
+    void aRefusedConnectionFailsImmediately() throws IOException {
+        LoopbackStore gone = LoopbackStore.honest();
+        gone.close();
+        assertThatThrownBy(() -> generator(gone.address()).fill())
+                .isInstanceOf(LostServerException.class)
+                .hasMessageContaining("Cannot connect to");
+    }
+
+    private static LoadGenerator generator(InetSocketAddress address) {
+        return LoadGenerator.over(Routing.any(List.of(address)), places -> new RedisWire(CONTENT, Wait.NOTHING), KEYS);
+    }
+}
