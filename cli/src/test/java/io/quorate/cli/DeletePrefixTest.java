@@ -147,6 +147,8 @@ class DeletePrefixTest {
         assertThat(command.printed.toString()).contains("\"outcome\":\"not_applied\"");
         server.stop(0);
         assertThat(run("--yes")).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(command.errors.toString()).contains("No controller answers").doesNotContain("--worker");
+        assertThat(command.errors.toString())
+                .contains("No controller is responding")
+                .doesNotContain("--worker");
     }
 }

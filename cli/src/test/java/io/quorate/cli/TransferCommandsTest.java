@@ -125,7 +125,7 @@ class TransferCommandsTest {
                         "POST /batch {\"atomic\":false,\"items\":[{\"op\":\"put\",\"key\":\"p:a\",\"value\":\"1\","
                                 + "\"ifNoneMatch\":\"*\"}]}");
         assertThat(printed.toString().strip())
-                .isEqualTo("1 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                .isEqualTo("1 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
 
         printed.getBuffer().setLength(0);
         Files.writeString(file, "{}");

@@ -27,7 +27,7 @@ class DrainIT {
             assertThat(drain(cluster, "w2")).contains("drained: w2; stop it now");
 
             load.stop();
-            assertThat(load.summary()).endsWith(" acknowledged, 0 refused, 0 unknown");
+            assertThat(load.summary()).endsWith(" acknowledged, 0 rejected, 0 unknown");
             cluster.stop("w2");
             await("w2 is forgotten")
                     .atMost(LIMIT)

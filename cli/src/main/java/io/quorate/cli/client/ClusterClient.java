@@ -89,7 +89,7 @@ public final class ClusterClient implements AutoCloseable {
             }
         }
         throw RequestFailedException.unreachable(
-                "No " + role + " answers (" + String.join("; ", failures) + ")" + advice);
+                "No " + role + " is responding (" + String.join("; ", failures) + ")" + advice);
     }
 
     /** Returns the addresses of the key's replicas, leader first. */

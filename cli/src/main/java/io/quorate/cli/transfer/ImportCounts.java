@@ -68,8 +68,8 @@ public record ImportCounts(
 
     @Override
     public String toString() {
-        return written + " written, " + skipped() + " left out (" + expired + " expired, " + existing
-                + " there already, " + malformed + " malformed), " + refused + " refused, " + unknown + " unknown"
-                + (writtenOrExisting > 0 ? ", " + writtenOrExisting + " written or there already" : "");
+        return written + " written, " + skipped() + " skipped (" + expired + " expired, " + existing
+                + " existing, " + malformed + " malformed), " + refused + " rejected, " + unknown + " unknown"
+                + (writtenOrExisting > 0 ? ", " + writtenOrExisting + " written or existing" : "");
     }
 }

@@ -104,7 +104,7 @@ class ImporterTest {
             ended(
                     read(PLAN, input),
                     ExitCode.OK,
-                    "5 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                    "5 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
             assertThat(cluster.records).isEqualTo(before);
         }
         assertThat(progress).doesNotExist();
@@ -136,7 +136,7 @@ class ImporterTest {
                         "{\"key\":\"soon\",\"value\":\"v\",\"expiresMillis\":" + (NOW_MILLIS + 1) + "}",
                         "{\"key\":\"late\",\"value\":\"v\",\"expiresMillis\":" + (Long.MAX_VALUE - 1) + "}"),
                 ExitCode.OK,
-                "2 written, 1 left out (1 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                "2 written, 1 skipped (1 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.records.get(Bytes.utf8("soon")))
                 .hasToString("{\"value\":\"v\",\"expiresMillis\":" + (NOW_MILLIS + 1) + "}");
         // The maximum TTL.
@@ -150,7 +150,7 @@ class ImporterTest {
         ended(
                 read(ABSENT, line("a"), line("b")),
                 ExitCode.OK,
-                "1 written, 1 left out (0 expired, 1 there already, 0 malformed), 0 refused, 0 unknown");
+                "1 written, 1 skipped (0 expired, 1 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.records.get(Bytes.utf8("a"))).hasToString("{\"value\":\"mine\"}");
     }
 
@@ -160,7 +160,7 @@ class ImporterTest {
         ended(
                 read(plan, line("a"), "{\"keyBase64\":\"/w==\",\"value\":1}", line("k".repeat(4_093))),
                 ExitCode.OK,
-                "2 written, 1 left out (0 expired, 0 there already, 1 malformed), 0 refused, 0 unknown");
+                "2 written, 1 skipped (0 expired, 0 existing, 1 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.records.keySet())
                 .containsExactly(Bytes.utf8("old:a"), Bytes.wrap(new byte[] {'o', 'l', 'd', ':', -1}));
         assertThat(notes).singleElement().asString().contains("line 3: with its prefix the key has 4097 bytes");
@@ -175,7 +175,7 @@ class ImporterTest {
         ended(
                 ending,
                 ExitCode.USAGE,
-                "128 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                "128 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(ending.stopped()).hasValue("line 201: exactly one of value and valueBase64 is required");
         assertThat(cluster.records).hasSize(128);
         assertThat(progress).exists();
@@ -184,7 +184,7 @@ class ImporterTest {
         ended(
                 read(RESUME, lines),
                 ExitCode.OK,
-                "300 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                "300 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.batches).containsExactly(128, 128, 44);
         assertThat(cluster.records).hasSize(300);
         assertThat(progress).doesNotExist();
@@ -198,7 +198,7 @@ class ImporterTest {
         ended(
                 read(new ImportOptions("", false, false, false, true), lines),
                 ExitCode.OK,
-                "1 written, 29 left out (0 expired, 0 there already, 29 malformed), 0 refused, 0 unknown");
+                "1 written, 29 skipped (0 expired, 0 existing, 29 malformed), 0 rejected, 0 unknown");
         assertThat(notes).hasSize(21).last().isEqualTo("Further errors are not shown.");
         assertThat(notes).first().asString().startsWith("line 1: ");
     }
@@ -208,7 +208,7 @@ class ImporterTest {
         ended(
                 read(new ImportOptions("", false, true, false, false), line("a"), "{}", line("b"), "x"),
                 ExitCode.USAGE,
-                "2 written, 2 left out (0 expired, 0 there already, 2 malformed), 0 refused, 0 unknown");
+                "2 written, 2 skipped (0 expired, 0 existing, 2 malformed), 0 rejected, 0 unknown");
         assertThat(notes).hasSize(2);
         assertThat(cluster.batches).isEmpty();
         assertThat(progress).doesNotExist();
@@ -230,7 +230,7 @@ class ImporterTest {
             ended(
                     read(RESUME),
                     ExitCode.OK,
-                    "300 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                    "300 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
             assertThat(cluster.batches).hasSize(3 - batch);
             assertThat(cluster.records).hasSize(300);
             assertThat(progress).doesNotExist();
@@ -282,7 +282,7 @@ class ImporterTest {
         ended(
                 read(PLAN, line("a"), line("b"), line("c")),
                 ExitCode.OK,
-                "3 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                "3 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.batches).containsExactly(3, 1, 1);
     }
 
@@ -298,7 +298,7 @@ class ImporterTest {
         ended(
                 ending,
                 ExitCode.UNKNOWN,
-                "1 written, 0 left out (0 expired, 0 there already, 0 malformed), 1 refused, 1 unknown");
+                "1 written, 0 skipped (0 expired, 0 existing, 0 malformed), 1 rejected, 1 unknown");
         assertThat(ending.stopped()).hasValue("line 2: Because.");
         assertThat(cluster.batches).containsExactly(3, 2, 2);
     }
@@ -317,8 +317,8 @@ class ImporterTest {
         ended(
                 read(ABSENT, line("a"), line("b"), line("c")),
                 ExitCode.OK,
-                "1 written, 1 left out (0 expired, 1 there already, 0 malformed), 0 refused, 0 unknown,"
-                        + " 1 written or there already");
+                "1 written, 1 skipped (0 expired, 1 existing, 0 malformed), 0 rejected, 0 unknown,"
+                        + " 1 written or existing");
         assertThat(cluster.batches).containsExactly(3, 1);
     }
 
@@ -330,7 +330,7 @@ class ImporterTest {
         ended(
                 read(PLAN, line("a"), line("b")),
                 ExitCode.UNREACHABLE,
-                "0 written, 0 left out (0 expired, 0 there already, 0 malformed), 2 refused, 0 unknown");
+                "0 written, 0 skipped (0 expired, 0 existing, 0 malformed), 2 rejected, 0 unknown");
         assertThat(cluster.batches).containsExactly(2, 2, 2);
     }
 
@@ -345,7 +345,7 @@ class ImporterTest {
         ended(
                 ending,
                 ExitCode.USAGE,
-                "98 written, 0 left out (0 expired, 0 there already, 0 malformed), 2 refused, 0 unknown");
+                "98 written, 0 skipped (0 expired, 0 existing, 0 malformed), 2 rejected, 0 unknown");
         assertThat(notes).containsExactly("line 72: Because.", "line 73: Because.");
         assertThat(progress).doesNotExist();
     }
@@ -390,7 +390,7 @@ class ImporterTest {
         ended(
                 read(RESUME, new ImportInput.Directory(directory)),
                 ExitCode.OK,
-                "300 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
+                "300 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.batches).containsExactly(128, 128, 44);
         assertThat(progress).doesNotExist();
     }

@@ -86,7 +86,7 @@ public sealed interface SettingType {
     record IntRange(int min, int max) implements SettingType {
         @Override
         public String expected() {
-            return "a whole number from " + min + " to " + max;
+            return "an integer from " + min + " to " + max;
         }
 
         @Override

@@ -139,8 +139,8 @@ final class Watcher {
                 .after(partition)
                 .map(after -> log.last() - after.index() + (watch.isAtEntryBoundary(partition) ? 0 : 1))
                 .orElse(0L);
-        boolean justified = failure.detail().contains("keeps its changes")
-                || (failure.detail().contains("were deleted at once") && wasCleared(partition, log.last()));
+        boolean justified = failure.detail().contains("retains changes")
+                || (failure.detail().contains("were flushed") && wasCleared(partition, log.last()));
         if (!justified || entriesBehind < MIN_ENTRIES_BEHIND) {
             throw new Violation(
                     Invariant.WATCH_IS_WHOLE,

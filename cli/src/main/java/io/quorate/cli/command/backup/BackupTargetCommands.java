@@ -37,7 +37,7 @@ abstract class BackupTargetCommands implements Callable<Integer> {
     /** Prints the restorable time spans and the lost files. */
     RestorePoints show(Catalog catalog) {
         RestorePoints points = new RestorePoints(catalog);
-        Table table = new Table("SPAN", "FROM", "TO", "MARKS");
+        Table table = new Table("SPAN", "FROM", "TO", "RESTORE POINTS");
         List<Object> spans = new ArrayList<>();
         Optional<Instant> before = Optional.empty();
         for (RestorePoints.Span span : points.spans()) {

@@ -170,7 +170,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                     .append(plan.redis(node).map(address -> "   " + address).orElse(""))
                     .append(System.lineSeparator());
         }
-        text.append("web page       ")
+        text.append("web console    ")
                 .append(plan.controllerAddresses().getFirst())
                 .append('/');
         text.append(System.lineSeparator()).append("data           ").append(directory.root());

@@ -80,7 +80,7 @@ final class Watches {
             reject(
                     origin,
                     Problem.POSITION_GONE,
-                    "partition %d keeps its changes after entry %d, and the position is at entry %d"
+                    "partition %d retains changes after entry %d, and the position is at entry %d"
                             .formatted(replica.partition, base, seen));
             return;
         }
@@ -172,7 +172,7 @@ final class Watches {
             reject(
                     watch.origin(),
                     Problem.POSITION_GONE,
-                    "all keys of partition %d were deleted at once at entry %d, and the position is before it"
+                    "all keys of partition %d were flushed at entry %d, and the position is before it"
                             .formatted(replica.partition, index + 1));
         } else {
             respond(watch.origin(), before, index);
