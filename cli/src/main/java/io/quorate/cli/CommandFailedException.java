@@ -2,8 +2,6 @@ package io.quorate.cli;
 
 /** A command failed. The message is one line that tells the user what happened and what to do. */
 public final class CommandFailedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final int exitCode;
 
     public CommandFailedException(int exitCode, String message) {

@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * when a TLS connection needs it.
  */
 public final class SystemTrustStore extends Provider {
-    private static final long serialVersionUID = 1L;
-
     /** Debian, Ubuntu and Arch; Red Hat and Fedora, in two places; SUSE; others. */
     private static final List<String> BUNDLES = List.of(
             "/etc/ssl/certs/ca-certificates.crt",

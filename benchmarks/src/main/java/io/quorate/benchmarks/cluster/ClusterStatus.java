@@ -29,11 +29,7 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
      * @param starts the number of its startups
      * @param holds the number of its replicas
      */
-    record Worker(String status, long starts, int holds) {
-        boolean isUp() {
-            return status.equals("up");
-        }
-    }
+    record Worker(String status, long starts, int holds) {}
 
     /** Whether at least this many workers are up and all partitions are healthy. */
     boolean isHealthy(int minWorkers) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -92,24 +91,9 @@ public final class ClusterClient implements AutoCloseable {
                 "No " + role + " is responding (" + String.join("; ", failures) + ")" + advice);
     }
 
-    /** Returns the addresses of the key's replicas, leader first. */
-    public List<String> workersFor(String key) throws RequestFailedException {
-        JsonNode map = controller("/map?key=" + encoded(key));
-        return Stream.concat(
-                        Stream.of(map.path("primary")), map.path("replicas").valueStream())
-                .map(address -> address.asString(""))
-                .filter(address -> !address.isEmpty())
-                .distinct()
-                .toList();
-    }
-
     /** Sends one request to the first reachable worker, without routing or retries. */
     public Http.Reply.Response worker(List<String> workers, Http.Request request) throws RequestFailedException {
         return send("worker", workers, request, "; the request was not applied.");
-    }
-
-    public static String valueBody(String value) {
-        return MAPPER.writeValueAsString(Map.of("value", value));
     }
 
     @Override

@@ -11,8 +11,6 @@ import tools.jackson.databind.JsonNode;
 
 /** A request that failed, with its problem type, its outcome (applied, not applied or unknown) and the exit code. */
 public final class RequestFailedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private static final String NOT_APPLIED = "not_applied";
     private static final String UNKNOWN = "unknown";
     private static final String APPLIED = "applied";

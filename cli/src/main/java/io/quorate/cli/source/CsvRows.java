@@ -44,9 +44,7 @@ public final class CsvRows implements AutoCloseable {
         record Broken(long line, String reason) implements Row {}
     }
 
-    private static final class RowTooLongException extends IOException {
-        private static final long serialVersionUID = 1L;
-    }
+    private static final class RowTooLongException extends IOException {}
 
     /** Takes ownership of the reader, which must be at the start of the text. */
     public CsvRows(Reader reader, CsvLayout layout, Quotes quotes, int maxRowChars) throws IOException {

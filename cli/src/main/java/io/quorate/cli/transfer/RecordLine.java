@@ -39,8 +39,6 @@ final class RecordLine {
     private RecordLine() {}
 
     private static final class InvalidRecordException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         InvalidRecordException(String reason) {
             super(reason);
         }

@@ -95,13 +95,15 @@ class RunningClusterTest {
     }
 
     private static void put(ClusterClient client, String value) throws Exception {
-        client.worker(
-                client.workersFor("k"), new Http.Request("PUT", "/kv/k", Optional.of(ClusterClient.valueBody(value))));
+        client.worker(leader(client), new Http.Request("PUT", "/kv/k", Optional.of("{\"value\":\"" + value + "\"}")));
+    }
+
+    private static List<String> leader(ClusterClient client) throws Exception {
+        return List.of(client.controller("/map?key=k").path("primary").asString());
     }
 
     private static String get(ClusterClient client) throws Exception {
-        List<String> workers = client.workersFor("k");
-        return client.worker(workers, new Http.Request("GET", "/kv/k", Optional.empty()))
+        return client.worker(leader(client), new Http.Request("GET", "/kv/k", Optional.empty()))
                 .json()
                 .path("value")
                 .asString("");

@@ -33,9 +33,6 @@ public final class Header {
     /** The content type of a raw value. */
     public static final String STORED_TYPE = "Quorate-Content-Type";
 
-    /** The outcome of a write. */
-    static final String OUTCOME = "Quorate-Outcome";
-
     /** Whether a deleted key existed. */
     public static final String EXISTED = "Quorate-Existed";
 

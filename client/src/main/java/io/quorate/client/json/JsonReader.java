@@ -41,8 +41,6 @@ public final class JsonReader {
 
     /** Signals a syntax error within this class. */
     private static final class MalformedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MalformedException() {
             super("invalid JSON", null, false, false);
         }

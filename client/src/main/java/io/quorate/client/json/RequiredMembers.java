@@ -11,8 +11,6 @@ import java.util.Optional;
 public record RequiredMembers(Json json) {
     /** A required member is missing or malformed. */
     public static final class MissingException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         public MissingException() {
             super("a member is missing", null, false, false);
         }

@@ -5,8 +5,6 @@ package io.quorate.core.port;
  * snapshot from the leader has replaced it.
  */
 public final class DamagedException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final int partition;
 
     /** @param detail what is unreadable and why */

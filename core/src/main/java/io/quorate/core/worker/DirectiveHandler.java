@@ -12,7 +12,6 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.FrozenTable;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,10 +41,6 @@ final class DirectiveHandler {
     void rememberDropped(ReplicaMeta meta) {
         dropped.put(meta.partition(), meta);
         context.emit(new Effect.Flush(meta.partition(), meta, FrozenTable.empty()));
-    }
-
-    List<ReplicaMeta> dropped() {
-        return List.copyOf(dropped.values());
     }
 
     void execute(String controller, Directive directive) {

@@ -10,7 +10,6 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.Expiries;
-import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
@@ -405,10 +404,5 @@ public final class WorkerCore {
         List<ReplicaInspector> all = new ArrayList<>();
         replicas.all().forEach(replica -> all.add(new ReplicaInspector(replica)));
         return all;
-    }
-
-    /** Returns the dropped replicas, whose terms are retained. */
-    public List<ReplicaMeta> dropped() {
-        return directives.dropped();
     }
 }

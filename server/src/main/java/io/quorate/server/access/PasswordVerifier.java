@@ -77,8 +77,6 @@ public final class PasswordVerifier {
 
     private final Map<String, Source> sources = new HashMap<>();
     private final Map<String, Backoff> backoffs = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Backoff> eldest) {
             return size() > MAX_BACKOFFS;
@@ -87,8 +85,6 @@ public final class PasswordVerifier {
 
     /** Digests that include a per-process pepper, which makes them useless elsewhere. */
     private final Map<String, Boolean> verified = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
             return size() > MAX_VERIFIED;

@@ -89,8 +89,6 @@ public final class SettingLines {
 
     /** A line that different programs would interpret differently. */
     public static final class AmbiguousLineException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         AmbiguousLineException(int number, String what) {
             super("line " + number + " " + what + "; write the literal value in single quotes");
         }

@@ -5,8 +5,6 @@ import java.util.stream.Stream;
 
 /** The metadata log cannot be opened, or the controller is not a member. The message is one line for the operator. */
 public final class MetadataLogException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     MetadataLogException(String message) {
         super(message);
     }

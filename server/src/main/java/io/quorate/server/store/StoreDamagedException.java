@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The store's replicas or their fenced terms cannot be determined, so the whole store is unusable. */
 public final class StoreDamagedException extends StoreOpenException {
-    private static final long serialVersionUID = 1L;
-
     StoreDamagedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

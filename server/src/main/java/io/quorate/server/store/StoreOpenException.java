@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A store cannot be opened. The message is one line that tells the operator what is wrong and what to do. */
 public class StoreOpenException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public StoreOpenException(String message) {
         super(message);
     }

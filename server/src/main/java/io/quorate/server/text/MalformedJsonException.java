@@ -6,8 +6,6 @@ import tools.jackson.core.TokenStreamLocation;
 
 /** Invalid JSON. The message gives the reason and location, as a phrase for use in other messages. */
 public final class MalformedJsonException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** The parts of Jackson's messages that only concern users of its API. */
     private static final Pattern PARSER_DETAILS =
             Pattern.compile("(: enable `| \\(start marker| \\(\\d+, from `|\\? \\(not recognized).*", Pattern.DOTALL);

@@ -27,8 +27,6 @@ final class PeerIdentityVerifier extends X509ExtendedTrustManager {
 
     /** The certificate is trusted, but identifies an unexpected peer. */
     static final class UnexpectedIdentityException extends CertificateException {
-        private static final long serialVersionUID = 1L;
-
         UnexpectedIdentityException(Optional<Subject> who) {
             super("the peer's certificate is for " + who.map(Subject::toString).orElse("an unrecognized subject"));
         }

@@ -2,8 +2,6 @@ package io.quorate.server.wiring;
 
 /** A node cannot start or must stop. The message is one line that tells the operator what to change. */
 public final class StartupException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public StartupException(String line) {
         super(line);
     }

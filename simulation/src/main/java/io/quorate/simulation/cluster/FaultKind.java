@@ -1,8 +1,6 @@
 package io.quorate.simulation.cluster;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 
 /** The kinds of faults. Each run uses a random subset. */
 public enum FaultKind {
@@ -90,11 +88,5 @@ public enum FaultKind {
 
     public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    public static Optional<FaultKind> named(String name) {
-        return Arrays.stream(values())
-                .filter(kind -> kind.cliName().equals(name))
-                .findFirst();
     }
 }

@@ -2,8 +2,6 @@ package io.quorate.simulation.history;
 
 /** Thrown for an invalid history file. The message gives the line and the reason. */
 public final class MalformedHistoryException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     MalformedHistoryException(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package io.quorate.simulation.lab;
 
 /** Thrown for an invalid lab link. The message is shown to the user. */
 public final class BadLinkException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     BadLinkException(String message) {
         super(message);
     }

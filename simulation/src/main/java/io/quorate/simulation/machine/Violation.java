@@ -2,8 +2,6 @@ package io.quorate.simulation.machine;
 
 /** Thrown when an invariant is violated. */
 public final class Violation extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final Invariant invariant;
 
     public Violation(Invariant invariant, String message) {

@@ -56,10 +56,6 @@ public final class NodeUnderTest {
         return id;
     }
 
-    boolean isWorker() {
-        return id.startsWith("w");
-    }
-
     /** Starts the process unless it is running. */
     public synchronized void start() {
         if (over || isRunning()) {

@@ -33,8 +33,6 @@ final class ItemReader {
 
     /** An invalid item. The message completes a sentence that starts with "Item 3". */
     static final class InvalidItemException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         InvalidItemException(String reason) {
             super(reason);
         }

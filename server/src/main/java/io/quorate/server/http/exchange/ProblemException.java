@@ -6,7 +6,6 @@ import io.quorate.core.port.AccessService.AuthResult;
 
 /** Rejects a request. Thrown during validation; {@link Exchange#guarded} turns it into a problem response. */
 public final class ProblemException extends RuntimeException {
-    private static final long serialVersionUID = 1;
     private static final int MAX_QUOTED_CHARS = 80;
 
     private final Problem problem;

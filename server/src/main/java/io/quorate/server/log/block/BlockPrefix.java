@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public record BlockPrefix(int version, long segmentId) {
-    static final int BYTES = 20;
-
     private static final int MAGIC = 0x514C_4F47; // QLOG
     private static final int CHECKED_BYTES = 16;
 

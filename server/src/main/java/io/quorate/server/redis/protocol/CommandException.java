@@ -2,8 +2,6 @@ package io.quorate.server.redis.protocol;
 
 /** Rejects a command during validation. The message is the error reply. */
 public final class CommandException extends Exception {
-    private static final long serialVersionUID = 1;
-
     public CommandException(String message) {
         super(message, null, false, false);
     }
