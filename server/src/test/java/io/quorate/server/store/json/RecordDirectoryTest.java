@@ -150,7 +150,7 @@ class RecordDirectoryTest {
         String hashed = ".sha256-" + "0".repeat(64);
 
         assertThat(why(directory.read("inner"))).contains("not a regular file");
-        assertThat(why(written("a", ""))).contains("there is nothing");
+        assertThat(why(written("a", ""))).contains("the input is empty");
         assertThat(why(written("a", "{}"))).contains("neither value nor valueBase64");
         assertThat(why(written("a", "{\"value\": \"v\", \"lease\": 30}")))
                 .contains("unknown member 'lease'", "expires");
