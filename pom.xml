@@ -44,6 +44,8 @@
     <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
     <!-- They take minutes, and some need root: see docs/testing.md. -->
     <excludedGroups>long</excludedGroups>
+    <!-- The unit tests of the slow tier. A module that the quick tier omits selects all its tests. -->
+    <quorate.slow.tests>slow</quorate.slow.tests>
     <!-- Set by ./quorate. -->
     <quorate.commit>unknown</quorate.commit>
     <!-- Further flags of Error Prone for one module; it ignores an empty one. -->
@@ -650,7 +652,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <groups>slow</groups>
+              <groups>${quorate.slow.tests}</groups>
             </configuration>
           </plugin>
         </plugins>

@@ -14,6 +14,7 @@
   <properties>
     <!-- The code that JMH generates is not subject to the checks of this project. -->
     <quorate.errorprone>-XepExcludedPaths:.*/generated-sources/.*</quorate.errorprone>
+    <quorate.slow.tests>any() | none()</quorate.slow.tests>
   </properties>
 
   <dependencies>

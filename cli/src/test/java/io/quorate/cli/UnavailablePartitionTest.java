@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that need every partition, while one has no leader. */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class UnavailablePartitionTest {
     private static final String REASON = "Partition 3 has no leader.";
 

@@ -16,25 +16,32 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs many seeds, and checks that together they cover every fault kind, protocol step and rare event. */
 class SimulationTest {
     static final int SEEDS = 210;
+    private static final int QUICK_SEEDS = 20;
     private static final long THREE_MINUTES_MILLIS = 180_000;
 
     @Test
-    void everyInvariantHoldsAndEveryStepIsHit() throws InterruptedException, ExecutionException {
+    void everyInvariantHolds() throws InterruptedException, ExecutionException {
+        run(QUICK_SEEDS);
+    }
+
+    /** Asserts that the first seeds violate no invariant, and returns their coverage. */
+    private static Coverage run(int seeds) throws InterruptedException, ExecutionException {
         List<Future<SeedRun.Report>> runs = new ArrayList<>();
         Coverage covered = new Coverage();
         SoftAssertions softly = new SoftAssertions();
         try (ExecutorService pool =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            for (long seed = 1; seed <= SEEDS; seed++) {
+            for (long seed = 1; seed <= seeds; seed++) {
                 SeedRun run = new SeedRun(seed, THREE_MINUTES_MILLIS, Optional.empty());
                 runs.add(pool.submit(() -> run.run()));
             }
-            for (int i = 0; i < SEEDS; i++) {
+            for (int i = 0; i < seeds; i++) {
                 SeedRun.Report report = runs.get(i).get();
                 covered.add(report.coverage());
                 softly.assertThat(report.failure())
@@ -49,6 +56,13 @@ class SimulationTest {
             }
         }
         softly.assertAll();
+        return covered;
+    }
+
+    @Test
+    @Tag("slow")
+    void everyInvariantHoldsAndEveryStepIsHit() throws InterruptedException, ExecutionException {
+        Coverage covered = run(SEEDS);
         assertThat(FaultKind.values()).allMatch(kind -> covered.injected(kind) > 0);
         assertThat(Arrays.stream(Step.values()).filter(step -> covered.hits(step) == 0))
                 .as("protocol steps that no fault hit")

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /** 64 clients increment each of four counters while the counters' leader is killed. */
-@Tag("quick")
 class CountersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a controller process while it commits commands. */
+@Tag("slow")
 class RatisMetadataLogKillTest {
     private static final int KILLS = 2;
     private static final int COMMITTED_BEFORE_EACH = 70;

@@ -27,9 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class RestoreDrillTest implements RunningCluster.Events {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int PORT = 19_400;
