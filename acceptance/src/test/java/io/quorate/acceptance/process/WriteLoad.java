@@ -144,7 +144,7 @@ final class WriteLoad implements AutoCloseable {
     /** Returns the counts of acknowledged, rejected and unknown writes. */
     String summary() {
         return histories.values().stream().mapToInt(History::acknowledgedWrites).sum() + " acknowledged, "
-                + histories.values().stream().mapToInt(History::refusedWrites).sum() + " refused, "
+                + histories.values().stream().mapToInt(History::refusedWrites).sum() + " rejected, "
                 + histories.values().stream().mapToInt(History::unknownWrites).sum() + " unknown";
     }
 
