@@ -28,7 +28,7 @@ final class ChangeReasonLogger {
             if (loggedNanos.putIfAbsent(each.getKey(), now.monotonicNanos()) == null) {
                 pending.remove(each.getKey());
                 String partitions = each.getValue() == 1 ? " partition: " : " partitions: ";
-                effects.accept(new Log(Severity.INFO, each.getValue() + partitions + each.getKey()));
+                effects.accept(new Log(Severity.INFO, "reconfiguring " + each.getValue() + partitions + each.getKey()));
             }
         }
     }

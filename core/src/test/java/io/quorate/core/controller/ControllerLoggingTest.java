@@ -31,9 +31,9 @@ class ControllerLoggingTest {
         notes.log(at(12_000), this::record);
         assertThat(logged)
                 .containsExactly(
-                        "2 partitions: replicas are spread",
-                        "20 partitions: replicas are spread",
-                        "16 partitions: w2 is suspected");
+                        "reconfiguring 2 partitions: replicas are spread",
+                        "reconfiguring 20 partitions: replicas are spread",
+                        "reconfiguring 16 partitions: w2 is suspected");
     }
 
     @Test
