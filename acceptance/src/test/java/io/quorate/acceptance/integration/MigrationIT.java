@@ -50,7 +50,7 @@ class MigrationIT {
                             .exitValue())
                     .isEqualTo(2);
             assertThat(programs.printed("dry"))
-                    .contains("it is a hash", "Database 3 has keys")
+                    .contains("it is a hash", "Database 3 also has keys")
                     .doesNotContain("secret");
             assertThat(values(cluster)).isEmpty();
             programs.run(Programs.words(verb + " --as-json"));

@@ -102,7 +102,7 @@ class TlsIT {
         try (MixedReleaseCluster parts =
                 new MixedReleaseCluster(Path.of(System.getProperty("quorate.dist")), directory, true)) {
             parts.awaitPrinted("c1", "the peer's certificate is not signed by a CA in ca.crt");
-            assertThat(heartbeatOfW2(parts.address("c1"), w1)).contains("Only worker w2 itself");
+            assertThat(heartbeatOfW2(parts.address("c1"), w1)).contains("Only worker w2 may send");
             assertThat(heartbeatOfW2(parts.address("c1").replace("https:", "http:"), w1))
                     .contains("https instead of http");
 
