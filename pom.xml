@@ -22,6 +22,7 @@
     <module>junit</module>
     <module>bom</module>
     <module>core</module>
+    <module>lua</module>
     <module>server</module>
     <module>simulation</module>
     <module>spec</module>
@@ -97,6 +98,16 @@
         <groupId>io.quorate</groupId>
         <artifactId>quorate-core</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-lua</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.luaj</groupId>
+        <artifactId>luaj-jse</artifactId>
+        <version>3.0.1</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

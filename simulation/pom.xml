@@ -20,5 +20,9 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-lua</artifactId>
+    </dependency>
   </dependencies>
 </project>

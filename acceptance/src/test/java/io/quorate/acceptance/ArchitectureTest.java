@@ -79,8 +79,15 @@ class ArchitectureTest {
     }
 
     @Test
-    void simulationDependsOnlyOnCore() {
-        onlyUses("io.quorate.simulation..", "io.quorate.core..", "io.quorate.api..")
+    void luaDependsOnlyOnCoreAndLuaJ() {
+        onlyUses("io.quorate.lua..", "io.quorate.core..", "io.quorate.api..", "org.luaj.vm2..")
+                .because("the server and the simulation run the same scripts")
+                .check(PRODUCT);
+    }
+
+    @Test
+    void simulationDependsOnlyOnCoreAndLua() {
+        onlyUses("io.quorate.simulation..", "io.quorate.lua..", "io.quorate.core..", "io.quorate.api..")
                 .because("it runs the production core; move the logic that it needs from server to core")
                 .check(PRODUCT);
     }

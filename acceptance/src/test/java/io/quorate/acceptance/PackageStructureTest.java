@@ -23,14 +23,14 @@ class PackageStructureTest {
     private static final int MAX_CYCLE = 10;
 
     /** Packages that say in their package-info why they are larger. */
-    private static final Set<String> LARGER = Set.of("io.quorate.api");
+    private static final Set<String> LARGER = Set.of("io.quorate.api", "io.quorate.core.wire");
 
     /** The layers of each package tree, lowest first. "." is the root package of the tree. */
     private static final Map<String, String> LAYERS = Map.ofEntries(
             Map.entry("client", "json http timing protocol routing call stream"),
             Map.entry(
                     "core",
-                    "access cluster log backup scan message port wire watch controller.state "
+                    "access cluster log redis redis.command backup scan message port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lead replica worker"),

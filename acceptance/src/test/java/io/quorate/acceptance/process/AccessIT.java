@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.client.http.CaCertificates;
-import io.quorate.server.redis.command.CommandFamily;
-import io.quorate.server.redis.command.CommandSpec;
+import io.quorate.core.redis.command.CommandFamily;
+import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.command.CommandTable;
+import io.quorate.server.redis.command.Preparation;
 import io.quorate.server.tls.CertificateAuthority;
 import io.quorate.server.tls.InvalidCertificateException;
 import io.quorate.server.tls.PemDirectory;
@@ -151,7 +152,7 @@ class AccessIT {
         }
     }
 
-    private static Stream<CommandSpec> commands() {
+    private static Stream<CommandSpec<Preparation>> commands() {
         return CommandTable.all().stream().filter(command -> !OPEN.contains(command.name()));
     }
 
@@ -173,7 +174,7 @@ class AccessIT {
     }
 
     /** @param ofApp whether the key is one that begins with {@code app/} */
-    private static boolean mayUse(String user, CommandSpec command, boolean ofApp) {
+    private static boolean mayUse(String user, CommandSpec<?> command, boolean ofApp) {
         if (command.name().startsWith("FLUSH")) {
             return user.equals("runner");
         }
@@ -193,7 +194,7 @@ class AccessIT {
     }
 
     /** Sends the command with its minimum arity and returns the error reply, or an empty string. */
-    private static String response(Jedis client, CommandSpec command, String key) {
+    private static String response(Jedis client, CommandSpec<?> command, String key) {
         List<String> words = new ArrayList<>();
         for (int place = 1; place < Math.abs(command.arity()); place++) {
             boolean isKey = command.firstKey() > 0

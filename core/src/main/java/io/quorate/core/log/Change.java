@@ -12,7 +12,7 @@ public sealed interface Change {
             case Put put -> Optional.of(put.key());
             case Delete delete -> Optional.of(delete.key());
             case Expire expire -> expire.space() == Space.KEYS ? Optional.of(expire.key()) : Optional.empty();
-            case RecordOutcome _, RenewSession _, Clear _, Time _, Barrier _, Checksum _ -> Optional.empty();
+            case RecordOutcome _, RenewSession _, Publish _, Clear _, Time _, Barrier _, Checksum _ -> Optional.empty();
         };
     }
 
@@ -41,11 +41,14 @@ public sealed interface Change {
     record RecordOutcome(Bytes id, Record record) implements Change {}
 
     /**
-     * Updates an existing session after a write.
+     * Updates an existing session after a write, or stores a record of a Redis gateway's slot.
      *
-     * @param record holds the session state, and expires when the session times out
+     * @param record holds the state, and expires when the session or slot times out
      */
     record RenewSession(Bytes id, Record record) implements Change {}
+
+    /** Delivers a message to subscribers once the entry is committed. It changes no state. From feature level 4. */
+    record Publish(Publication publication) implements Change {}
 
     /** Only advances log time, so that records expire on every replica. */
     record Time() implements Change {}

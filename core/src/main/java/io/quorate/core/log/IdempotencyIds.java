@@ -10,10 +10,12 @@ import java.nio.ByteBuffer;
 
 /**
  * The keys of {@link Space#IDEMPOTENCY}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
- * bytes: {@code 'S'}, then the term and index at which the session was opened.
+ * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a slot record, from
+ * feature level 4: {@code 'G'}, the gateway in eight bytes, and the slot and the first unit in four each.
  */
 public final class IdempotencyIds {
     private static final byte SESSION = 'S';
+    private static final byte SLOT = 'G';
 
     private static final int SESSION_BYTES = 1 + 2 * Long.BYTES;
 
@@ -42,7 +44,28 @@ public final class IdempotencyIds {
         return id.length() == SESSION_BYTES && id.at(0) == SESSION;
     }
 
+    public static Bytes ofSlot(long gateway, int slot, int firstUnit) {
+        return Bytes.wrap(ByteBuffer.allocate(MAX_BYTES)
+                .put(SLOT)
+                .putLong(gateway)
+                .putInt(slot)
+                .putInt(firstUnit)
+                .array());
+    }
+
+    public static boolean isOfSlot(Bytes id) {
+        return id.length() == MAX_BYTES && id.at(0) == SLOT;
+    }
+
+    /**
+     * Whether the record counts toward a partition's limit of idempotency keys and sessions. Slot records do not: their
+     * number is limited by the gateways, and Redis clients must not use up the room of others.
+     */
+    public static boolean isCounted(Space space, Bytes id) {
+        return space == Space.IDEMPOTENCY && !isOfSlot(id);
+    }
+
     public static boolean isValid(Bytes id) {
-        return id.length() == IdempotencyKey.ID_BYTES || isOfSession(id);
+        return id.length() == IdempotencyKey.ID_BYTES || isOfSession(id) || isOfSlot(id);
     }
 }

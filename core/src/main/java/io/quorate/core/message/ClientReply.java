@@ -4,12 +4,15 @@ import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
+import io.quorate.core.redis.RunOutcome;
 
 /** The reply to a {@link ClientRequest}. */
 public sealed interface ClientReply {
     record Written(Outcome outcome) implements ClientReply {}
 
     record Read(ReadOutcome outcome) implements ClientReply {}
+
+    record Ran(RunOutcome outcome) implements ClientReply {}
 
     record Scanned(ScanOutcome outcome) implements ClientReply {}
 

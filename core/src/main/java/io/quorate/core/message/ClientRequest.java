@@ -12,6 +12,9 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.command.LeaderCommands;
 import java.util.stream.Collectors;
 
 /** A client's request to a partition's leader. */
@@ -99,6 +102,32 @@ public sealed interface ClientRequest {
         @Override
         public ClientReply rejected(Problem problem, String detail) {
             return new ClientReply.Read(new ReadOutcome.NotServed(problem, detail));
+        }
+    }
+
+    /** Redis commands, from feature level 4. The leader checks the permissions for each key when a command uses it. */
+    record Run(RunRequest request) implements ClientRequest {
+        @Override
+        public int partition(Partitioning partitioning) {
+            return request.partition();
+        }
+
+        @Override
+        public boolean isAllowedBy(Permissions permissions) {
+            return permissions.allowsAnything();
+        }
+
+        @Override
+        public String describe() {
+            return request.units().stream()
+                    .flatMap(unit -> LeaderCommands.storedKeys(unit, request.database()).stream())
+                    .map(ClientRequest::text)
+                    .collect(Collectors.joining(", ", request.writes() ? "write " : "read ", ""));
+        }
+
+        @Override
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Ran(new RunOutcome.NotServed(problem, detail));
         }
     }
 

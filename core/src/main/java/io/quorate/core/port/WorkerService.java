@@ -12,8 +12,11 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** The worker's interface to its HTTP and Redis servers. Calls and callbacks run on the worker's event loop. */
@@ -31,6 +34,12 @@ public interface WorkerService {
      * a {@code LOCAL} read with no minimum revision fails with {@code MISDIRECTED}, naming the workers that have one.
      */
     void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback);
+
+    /** Runs Redis commands at the partition's leader, retrying them until the timeout. Requires feature level 4. */
+    void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback);
+
+    /** The cluster's feature level; empty until a controller has reported it. */
+    OptionalInt featureLevel();
 
     /** Reads a consistent page of a partition's keys from its leader. */
     void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback);

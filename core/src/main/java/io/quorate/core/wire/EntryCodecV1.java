@@ -18,6 +18,7 @@ import java.util.List;
  * entry  = term index (term - previousTerm):zigzag logTime:zigzag (index - commitIndex):zigzag count change...
  * change = PUT key body | DELETE key | EXPIRE space:u8 key | RECORD_OUTCOME id:bytes body | RENEW_SESSION id:bytes body
  *        | CHECKSUM comparison | BARRIER | TIME | CLEAR
+ *        | PUBLISH channel:bytes message:bytes isShard:flag (partition index)?
  * </pre>
  *
  * <p>A body is a {@linkplain RecordCodecV1 record} without its version and revision, and with its modification time
@@ -37,6 +38,7 @@ public final class EntryCodecV1 {
     private static final int RENEW_SESSION = 8;
     private static final int CLEAR = 9;
     private static final int CLOCK_OFFSET = 10;
+    private static final int PUBLISH = 11;
 
     private static final int MIN_CHANGE_BYTES = 1;
     private static final int MAX_VARINT_BYTES = 10;
@@ -64,6 +66,7 @@ public final class EntryCodecV1 {
                 case Change.Expire expire -> expire.key().length();
                 case Change.RecordOutcome recorded -> recorded.id().length() + upperBoundBytes(recorded.record());
                 case Change.RenewSession renew -> renew.id().length() + upperBoundBytes(renew.record());
+                case Change.Publish publish -> publish.publication().bytes();
                 case Change.Barrier(), Change.Time(), Change.Clear() -> 0;
                 case Change.Checksum checksum -> MAX_VARINT_BYTES;
             };
@@ -157,6 +160,10 @@ public final class EntryCodecV1 {
                 writer.u8(RENEW_SESSION);
                 writeIdempotencyRecord(writer, entry, renew.id(), renew.record());
             }
+            case Change.Publish publish -> {
+                writer.u8(PUBLISH);
+                RunCodecV1.writePublication(writer, publish.publication());
+            }
             case Change.Time() -> writer.u8(TIME);
             case Change.Barrier() -> writer.u8(BARRIER);
             case Change.Clear() -> writer.u8(CLEAR);
@@ -191,6 +198,7 @@ public final class EntryCodecV1 {
                 new Change.RecordOutcome(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case RENEW_SESSION ->
                 new Change.RenewSession(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+            case PUBLISH -> new Change.Publish(RunCodecV1.readPublication(reader));
             case TIME -> new Change.Time();
             case BARRIER -> new Change.Barrier();
             case CLEAR -> new Change.Clear();

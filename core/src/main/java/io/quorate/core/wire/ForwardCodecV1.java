@@ -13,12 +13,15 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 
 /**
  * Encodes forwarded requests and their replies. This is on the hot path, so it is written by hand.
  * <pre>
  * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
  * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
+ *         | RUN: request
  * reply   = kind:u8 requestId (NOT_LEADER: term | others: outcome)
  * </pre>
  */
@@ -29,12 +32,14 @@ final class ForwardCodecV1 {
     private static final int WATCH = 4;
     private static final int WRITE_WITH_OPTIONS = 5;
     private static final int READ_LOCAL = 6;
+    private static final int RUN = 7;
 
     private static final int WRITTEN = 1;
     private static final int READ_REPLY = 2;
     private static final int NOT_LEADER = 3;
     private static final int SCANNED = 4;
     private static final int WATCHED = 5;
+    private static final int RAN = 6;
 
     private ForwardCodecV1() {}
 
@@ -52,6 +57,10 @@ final class ForwardCodecV1 {
             case ClientRequest.Read(ReadRequest read) -> {
                 head(writer, read.consistency() == Consistency.LOCAL ? READ_LOCAL : READ, request);
                 KeyCodecV1.write(writer, read.key());
+            }
+            case ClientRequest.Run(RunRequest run) -> {
+                head(writer, RUN, request);
+                RunCodecV1.writeRequest(writer, run);
             }
             case ClientRequest.Scan(ScanRequest scan) -> {
                 head(writer, SCAN, request);
@@ -85,6 +94,7 @@ final class ForwardCodecV1 {
             }
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
+            case RUN -> new ClientRequest.Run(RunCodecV1.readRequest(reader, partition));
             case SCAN -> new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader));
             case WATCH ->
                 new ClientRequest.Watch(WatchCodecV1.request(partition).read(reader));
@@ -113,6 +123,10 @@ final class ForwardCodecV1 {
                 replyHead(writer, READ_REPLY, requestId);
                 ReadOutcomeCodecV1.write(writer, outcome);
             }
+            case ClientReply.Ran(RunOutcome outcome) -> {
+                replyHead(writer, RAN, requestId);
+                RunCodecV1.writeOutcome(writer, outcome);
+            }
             case ClientReply.Scanned(ScanOutcome outcome) -> {
                 replyHead(writer, SCANNED, requestId);
                 ScanCodecV1.OUTCOME.write(writer, outcome);
@@ -136,6 +150,7 @@ final class ForwardCodecV1 {
         return switch (kind) {
             case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
+            case RAN -> new ClientReply.Ran(RunCodecV1.readOutcome(reader));
             case SCANNED -> new ClientReply.Scanned(ScanCodecV1.OUTCOME.read(reader));
             case WATCHED -> new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader));
             default -> throw reader.unknown("forwarded reply kind", kind);

@@ -1,5 +1,6 @@
 /**
- * The binary formats that are stored and sent, with one class per format and version.
+ * The binary formats that are stored and sent, with one class per format and version. The package is large because
+ * the formats share primitives that nothing else should use.
  *
  * <p>Formats off the hot path are declared once as a {@link Codec}, which both encodes and decodes. Formats on the hot
  * path have a hand-written reader and writer, and a comment with the layout. In these layouts, fields without a type

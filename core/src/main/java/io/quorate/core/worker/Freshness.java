@@ -66,7 +66,7 @@ final class Freshness {
             case ClientReply.Written(Outcome.Applied applied)
             when !request.request.isRetryable() ->
                 addProof(partition, request.receivedNanos, Positions.of(applied.revision()));
-            case ClientReply.Written _, ClientReply.Scanned _, ClientReply.Watched _ -> {}
+            case ClientReply.Written _, ClientReply.Ran _, ClientReply.Scanned _, ClientReply.Watched _ -> {}
         }
     }
 

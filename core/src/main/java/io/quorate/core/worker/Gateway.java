@@ -14,6 +14,8 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A request that is in no log is parked here and retried when the partition map changes, a connection comes up or a
  * timer fires. A write that reached a leader may be in its log, so it is retried on the next leader only if it is
  * idempotent. Otherwise its outcome is unknown if that leader is lost.
+ *
+ * <p>Redis clients cannot retry safely, so the gateway does it for them: it makes a writing request idempotent with one of
+ * its {@link RetrySlots}, and also retries after temporary rejections and lost replies.
  */
 final class Gateway {
     /** How long to wait for a deposed leader to report a write's outcome. */
@@ -46,6 +51,9 @@ final class Gateway {
 
     /** The retry delay for watches, which is longer because there are many and they wait for changes anyway. */
     private static final long WATCH_RETRY_NANOS = 250 * Now.NANOS_PER_MILLI;
+
+    /** How long to wait for the reply to a Redis request, which a congested link may have dropped. */
+    private static final long RESEND_NANOS = 2_000 * Now.NANOS_PER_MILLI;
 
     /** A write held by a deposed leader, and when to stop waiting for the reply. */
     private record Deposed(GatewayRequest request, long abandonAtNanos) {}
@@ -60,6 +68,11 @@ final class Gateway {
     private final Deque<Deposed> deposed = new ArrayDeque<>();
     private final TreeSet<String> linked = new TreeSet<>();
     private final Freshness freshness;
+    private final RetrySlots slots;
+
+    /** When to look for Redis requests whose replies are overdue. */
+    private long nextResendNanos = Long.MAX_VALUE;
+
     private ClusterMap map = ClusterMap.EMPTY;
     private @Nullable Partitioning partitioning;
     /** The earliest time at which a waiting request is retried. */
@@ -69,6 +82,7 @@ final class Gateway {
         this.context = context;
         this.replicas = replicas;
         this.freshness = new Freshness(context);
+        this.slots = new RetrySlots(context.self, context.incarnation);
         this.inFlight = new InFlightLimiter(context.settings.requestBytes());
     }
 
@@ -186,6 +200,9 @@ final class Gateway {
     void submit(long requestId, String user, ClientRequest clientRequest, long deadlineNanos) {
         admit(requestId, clientRequest, deadlineNanos).ifPresent(request -> {
             request.user = user;
+            if (clientRequest instanceof ClientRequest.Run(RunRequest run) && run.writes()) {
+                request.slot = Optional.of(slots.acquire(run.partition()));
+            }
             dispatch(request);
         });
     }
@@ -257,13 +274,18 @@ final class Gateway {
         request.location = new Location.Local();
         leader.get()
                 .handleRequest(
-                        new Origin.Local(request.requestId, request.user), request.request, request.deadlineNanos);
+                        new Origin.Local(request.requestId, request.user),
+                        request.attempt(true),
+                        request.deadlineNanos);
     }
 
     private void forward(GatewayRequest request, String worker, PartitionRoute route) {
         waiting.remove(request.requestId);
         request.location = new Location.Forwarded(worker, route.term());
         request.forwardedNanos = context.nanos();
+        if (request.request instanceof ClientRequest.Run) {
+            resendBy(context.nanos() + RESEND_NANOS);
+        }
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
         long margin = Math.min(50, remaining / 8);
         context.emit(new Effect.SendForward(
@@ -318,7 +340,51 @@ final class Gateway {
         switch (response) {
             case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
+            case ClientReply.Ran(RunOutcome outcome) -> completeRun(request, outcome);
             case ClientReply.Scanned _, ClientReply.Watched _ -> finish(request, response);
+        }
+    }
+
+    private void completeRun(GatewayRequest request, RunOutcome outcome) {
+        switch (outcome) {
+            case RunOutcome.Done done -> {
+                // The first attempt may have stopped or changed nothing where a retry goes on, so only a retry is
+                // final.
+                if (done.isRetry() || !request.mayBeInLog) {
+                    finish(request, new ClientReply.Ran(done));
+                }
+            }
+            case RunOutcome.NotServed(Problem problem, String _) -> {
+                if (request.mayBeInLog || problem == Problem.NO_QUORUM || problem == Problem.OVERLOADED) {
+                    request.lastRejection = Optional.of(outcome);
+                    park(request, context.nanos() + RETRY_NANOS);
+                } else {
+                    finish(request, new ClientReply.Ran(outcome));
+                }
+            }
+            case RunOutcome.Unknown _ -> retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
+            case RunOutcome.ScriptMissing _ -> {
+                request.sendsScripts = true;
+                dispatch(request);
+            }
+        }
+    }
+
+    private void resendBy(long nanos) {
+        nextResendNanos = Math.min(nextResendNanos, nanos);
+        context.wakeBy(nextResendNanos);
+    }
+
+    private void resendOverdue(long now) {
+        nextResendNanos = Long.MAX_VALUE;
+        for (GatewayRequest request : requests.values()) {
+            if (request.request instanceof ClientRequest.Run && request.location instanceof Location.Forwarded) {
+                if (request.forwardedNanos + RESEND_NANOS <= now) {
+                    retryOnNextLeader(request, now);
+                } else {
+                    resendBy(Math.max(request.forwardedNanos + RESEND_NANOS, now + WATCH_RETRY_NANOS));
+                }
+            }
         }
     }
 
@@ -357,6 +423,10 @@ final class Gateway {
             finish(first, first.expired());
             first = deadlines.first();
         }
+        if (nextResendNanos <= now) {
+            resendOverdue(now);
+        }
+        context.wakeBy(nextResendNanos);
         if (nextRetryNanos <= now) {
             retryDue(now);
         }
@@ -395,6 +465,9 @@ final class Gateway {
     private void remove(GatewayRequest request) {
         if (requests.remove(request.requestId) != null) {
             inFlight.release(request);
+            if (request.request instanceof ClientRequest.Run(RunRequest run)) {
+                request.slot.ifPresent(slot -> slots.release(run.partition(), slot));
+            }
         }
         waiting.remove(request.requestId);
         deadlines.remove(request.deadline);

@@ -11,6 +11,8 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.table.EntrySizes;
 import java.util.Optional;
@@ -51,6 +53,15 @@ final class GatewayRequest {
     /** Whether the read first went to a replica in this region, whose reply may still arrive. */
     boolean sentToNeighbour;
 
+    /** The slot of a Redis request that writes. */
+    Optional<RunRequest.Attempt> slot = Optional.empty();
+
+    /** Whether a leader has reported that it lacks a script of the request. */
+    boolean sendsScripts;
+
+    /** Why a leader last rejected the Redis request, which is retried until its deadline. */
+    Optional<RunOutcome> lastRejection = Optional.empty();
+
     private int partition = -1;
     private boolean isChecked;
 
@@ -63,7 +74,11 @@ final class GatewayRequest {
         this.request = request;
         this.receivedNanos = receivedNanos;
         this.deadlineNanos = deadlineNanos;
-        this.bytes = request instanceof ClientRequest.Write(WriteRequest write) ? EntrySizes.of(write.commands()) : 0;
+        this.bytes = switch (request) {
+            case ClientRequest.Write(WriteRequest write) -> EntrySizes.of(write.commands());
+            case ClientRequest.Run(RunRequest run) -> run.bytes();
+            default -> 0;
+        };
     }
 
     /** Cached, because hashing is expensive. */
@@ -100,14 +115,23 @@ final class GatewayRequest {
     }
 
     boolean isWrite() {
-        return request instanceof ClientRequest.Write;
+        return request instanceof ClientRequest.Write
+                || (request instanceof ClientRequest.Run(RunRequest run) && run.writes());
+    }
+
+    /** Returns the current attempt for a leader. Scripts are sent to another worker only once it has asked for them. */
+    ClientRequest attempt(boolean isLocal) {
+        return request instanceof ClientRequest.Run(RunRequest run)
+                ? new ClientRequest.Run(
+                        run.sentAs(slot.map(first -> mayBeInLog ? first.retry() : first), isLocal || sendsScripts))
+                : request;
     }
 
     /** Returns the request to forward, with its remaining timeout. The leader serves every read as linearizable. */
     ForwardedRequest forwarded(int partition, long millis, long mapVersion) {
         ClientRequest toSend = request instanceof ClientRequest.Read(ReadRequest read)
                 ? new ClientRequest.Read(ReadRequest.linearizable(read.key()))
-                : request;
+                : attempt(false);
         return new ForwardedRequest(requestId, partition, millis, mapVersion, toSend);
     }
 
@@ -158,10 +182,16 @@ final class GatewayRequest {
     /** Returns the response for a request that timed out. */
     ClientReply expired() {
         if (location instanceof Location.Waiting && !mayBeInLog) {
+            if (lastRejection.isPresent()) {
+                return new ClientReply.Ran(lastRejection.get());
+            }
             String cause = partition < 0
                     ? "this worker has not received the partition map from a controller"
                     : "no leader of partition " + partition + " could be reached in time";
             return request.rejected(Problem.NO_LEADER, cause + Responder.SEE_STATUS);
+        }
+        if (slot.isPresent()) {
+            return new ClientReply.Ran(new RunOutcome.Unknown());
         }
         return isWrite()
                 ? new ClientReply.Written(new Outcome.Unknown("the write quorum did not confirm the write in time"))

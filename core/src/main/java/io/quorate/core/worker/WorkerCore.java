@@ -10,6 +10,7 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
@@ -86,6 +87,11 @@ public final class WorkerCore {
         recovery.dropped().forEach(directives::rememberDropped);
     }
 
+    /** Supplies what the leaders need for Redis commands. */
+    public void attach(RedisEnvironment environment) {
+        context.redis = environment;
+    }
+
     /** Installs a newer partition map; an older one is ignored. */
     public void map(ClusterMap map, Now now) {
         context.at(now);
@@ -95,6 +101,11 @@ public final class WorkerCore {
     /** Records the cluster's feature level from a heartbeat response. */
     public void level(int level) {
         context.level(level);
+    }
+
+    /** Whether a controller has registered this incarnation, and so has reported the feature level. */
+    public boolean isRegistered() {
+        return context.registered;
     }
 
     public int level() {
@@ -302,6 +313,7 @@ public final class WorkerCore {
             replica.corruptionRepair().poll();
         }
         gateway.tick();
+        context.scripts.tick();
     }
 
     /** Returns the monotonic time by which {@link #tick} must be called; {@link Long#MAX_VALUE} for never. */
@@ -319,6 +331,7 @@ public final class WorkerCore {
         context.takeTouched()
                 .forEach(partition ->
                         replicas.find(partition).flatMap(ReplicaRoles::leader).ifPresent(Leader::flush));
+        context.scripts.endIteration();
         return context.drain();
     }
 

@@ -67,7 +67,7 @@ final class LogReplay {
                             .filter(place -> place.space() == Space.KEYS)
                             .forEach(place -> set(entry, place, Optional.empty()));
                 }
-                case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+                case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
             }
         }
     }

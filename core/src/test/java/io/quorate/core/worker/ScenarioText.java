@@ -10,6 +10,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ final class ScenarioText {
             case ClientReply.Read(ReadOutcome outcome) -> of(outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);
             case ClientReply.Watched(WatchOutcome outcome) -> of(outcome);
+            case ClientReply.Ran(RunOutcome outcome) -> outcome.toString();
         };
     }
 

@@ -82,6 +82,12 @@ public enum Setting {
             "Whether to reject a Redis command whose keys span partitions, instead of executing it per " + "partition.",
             WORKER,
             CLUSTER),
+    REDIS_TIMEOUT(
+            new Time(50, 300_000),
+            "30",
+            "Seconds for which a worker retries a Redis command, for example during a failover.",
+            WORKER,
+            CLUSTER),
     ALLOW_FLUSH(
             new Bool(), "no", "Whether Redis clients may delete all keys with FLUSHALL and FLUSHDB.", WORKER, CLUSTER),
     ADVERTISE_PEER(

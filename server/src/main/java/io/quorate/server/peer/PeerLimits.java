@@ -2,8 +2,8 @@ package io.quorate.server.peer;
 
 /** Limits of peer links. */
 public final class PeerLimits {
-    /** The maximum payload of a frame. */
-    public static final int MAX_FRAME_BYTES = 8 << 20;
+    /** The maximum payload of a frame. Releases before 0.3.0 accept 8 MiB; only Redis requests and replies are larger. */
+    public static final int MAX_FRAME_BYTES = 20 << 20;
 
     /** The maximum payload of a frame before the handshake completes. */
     static final int MAX_HANDSHAKE_BYTES = 4 << 10;

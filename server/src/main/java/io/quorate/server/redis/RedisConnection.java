@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.ScanPositions;
@@ -11,7 +12,6 @@ import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
-import io.quorate.server.redis.protocol.Reply;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -74,12 +74,15 @@ final class RedisConnection {
                 String.valueOf(socket.remoteAddress()),
                 String.valueOf(socket.localAddress()),
                 shared.clients(),
-                shared.settings(),
+                caller -> new Cluster(shared.service(), shared.settings(), caller, this::after, this::fail),
                 shared.positions());
         this.pipeline = new Pipeline(
-                shared.limits(), () -> open && unsentBytes < shared.limits().replyBytes(), this::writeReply);
-        Cluster cluster = new Cluster(shared.service(), shared.settings(), client::caller, this::after, this::fail);
-        this.dispatcher = new CommandDispatcher(cluster, client, pipeline, shared.meter());
+                shared.limits(),
+                client.cluster(),
+                client.ackTracker(),
+                () -> open && unsentBytes < shared.limits().replyBytes(),
+                this::writeReply);
+        this.dispatcher = new CommandDispatcher(client, pipeline, shared.meter());
         shared.clients().add(client);
         socket.handler(this::read);
         socket.exceptionHandler(failure -> LOG.debug("A Redis connection failed", failure));
@@ -113,6 +116,7 @@ final class RedisConnection {
             while (more && open && !closesWhenWritten && pipeline.hasCapacity() && hasPermit()) {
                 more = step();
             }
+            pipeline.advance();
         } catch (RuntimeException failure) {
             fail(failure);
         } finally {

@@ -1,43 +1,35 @@
 package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
-import io.quorate.api.Problem;
 import io.quorate.api.Revision;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.CommandSpec;
+import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.server.redis.command.ClientState;
-import io.quorate.server.redis.command.CommandSpec;
+import io.quorate.server.redis.command.Preparation;
 import io.quorate.server.redis.command.Prepared;
-import io.quorate.server.redis.execution.Cluster;
-import io.quorate.server.redis.execution.Execution;
-import io.quorate.server.redis.execution.KeyOperation;
-import io.quorate.server.redis.execution.ReadBudget;
+import io.quorate.server.redis.execution.Call;
+import io.quorate.server.redis.execution.Lanes;
 import io.quorate.server.redis.execution.RedisLimits;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
-/** The transaction handling of one connection: MULTI, EXEC, DISCARD and the queued commands. */
+/** The transaction handling of one connection: WATCH, MULTI, EXEC, DISCARD and the queued commands. */
 final class Transactions {
-    sealed interface Exec {
-        /** The reply is known without contacting the cluster. */
-        record Known(Reply reply) implements Exec {}
-
-        /** The commands must be executed on a partition. */
-        record Ready(int partition, Pipeline.Work work) implements Exec {}
-    }
-
-    private final Cluster cluster;
     private final ClientState client;
+    private final KeyCalls calls;
+    private final Lanes lanes;
 
-    Transactions(Cluster cluster, ClientState client) {
-        this.cluster = cluster;
+    Transactions(ClientState client, KeyCalls calls, Lanes lanes) {
         this.client = client;
+        this.calls = calls;
+        this.lanes = lanes;
     }
 
     Reply begin() {
@@ -66,11 +58,12 @@ final class Transactions {
         return Reply.OK;
     }
 
-    Reply queue(ClientState.Transaction transaction, CommandSpec spec, Prepared prepared, int bytes) {
+    Reply queue(ClientState.Transaction transaction, CommandSpec<Preparation> spec, Prepared prepared, int bytes) {
         return switch (prepared) {
+            case Prepared.Keyed _
+            when spec.name().equals("WATCH") -> Errors.failure("ERR WATCH inside MULTI is not allowed");
             case Prepared.Immediate _, Prepared.Keyed _ ->
                 transaction.add(prepared, bytes) ? Reply.QUEUED : full(transaction);
-            case Prepared.Watch _ -> Errors.failure("ERR WATCH inside MULTI is not allowed");
             case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Control _ -> {
                 transaction.abort();
                 yield Errors.failure("ERR " + spec.name() + " is not possible in a transaction here: it is not about"
@@ -85,66 +78,70 @@ final class Transactions {
                 + RedisLimits.MAX_QUEUED_BYTES + " bytes");
     }
 
-    Exec exec() {
-        Optional<ClientState.Transaction> transaction = client.transaction();
-        if (transaction.isEmpty()) {
-            return new Exec.Known(Errors.failure("ERR EXEC without MULTI"));
+    /** Returns the work that reads the revisions of the keys. */
+    Pipeline.Work watch(Prepared.Keyed command) throws CommandException {
+        ClientState.Watched watched = client.watched();
+        int partition = calls.partition(List.of(command), watched.partition());
+        Unit unit = Unit.of(command.arguments());
+        List<Bytes> keys = LeaderCommands.storedKeys(unit, client.database());
+        if (!watched.add(partition, keys.size())) {
+            throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys");
         }
-        ClientState.Watched watched = client.end();
-        if (transaction.get().isAborted()) {
-            return new Exec.Known(Errors.failure(Errors.ABORTED));
-        }
-        return exec(transaction.get().commands(), watched);
-    }
-
-    private Exec exec(List<Prepared> commands, ClientState.Watched watched) {
-        List<KeyOperation> operations = new ArrayList<>();
-        for (Prepared each : commands) {
-            if (each instanceof Prepared.Keyed(KeyOperation operation)) {
-                operations.add(operation);
-            }
-        }
-        if (operations.isEmpty() && watched.partition().isEmpty()) {
-            return new Exec.Known(combine(commands, List.of()));
-        }
-        Optional<Partitioning> partitioning = cluster.partitioning();
-        if (partitioning.isEmpty()) {
-            return new Exec.Known(Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet"));
-        }
-        Set<Integer> partitions = new TreeSet<>();
-        watched.partition().ifPresent(partitions::add);
-        operations.stream()
-                .flatMap(each -> each.keys().stream())
-                .forEach(key -> partitions.add(partitioning.get().of(key)));
-        if (partitions.size() > 1) {
-            return new Exec.Known(Errors.failure(Errors.CROSS_SLOT));
-        }
-        int partition = partitions.iterator().next();
-        return new Exec.Ready(partition, callback -> {
-            if (watched.hasFailed()) {
-                callback.accept(Errors.failure(Errors.ABORTED));
+        Call call = calls.call(partition, List.of(command), () -> unit);
+        return callback -> lanes.add(call, reply -> {
+            if (!(reply instanceof Reply.Array(List<Reply> numbers))) {
+                watched.fail();
+                callback.accept(reply);
                 return;
             }
-            Map<Bytes, Revision> revisions = watched.revisions();
-            if (operations.isEmpty() && revisions.isEmpty()) {
-                callback.accept(combine(commands, List.of()));
-                return;
+            for (int key = 0; key < keys.size(); key++) {
+                long term = ((Reply.Int) numbers.get(2 * key)).number();
+                watched.revisions()
+                        .putIfAbsent(
+                                keys.get(key), new Revision(term, ((Reply.Int) numbers.get(2 * key + 1)).number()));
             }
-            new Execution(
-                            cluster,
-                            partition,
-                            new Execution.Plan(operations, revisions, new ReadBudget(), client.ackTracker()),
-                            result -> callback.accept(reply(commands, result)))
-                    .start();
+            callback.accept(Reply.OK);
         });
     }
 
-    private static Reply reply(List<Prepared> commands, Execution.Result result) {
-        return switch (result) {
-            case Execution.Result.Done(List<Reply> replies) -> combine(commands, replies);
-            case Execution.Result.WatchedKeyChanged _ -> new Reply.NullArray();
-            case Execution.Result.Failed(Reply.Failure why) -> why;
-        };
+    /** Ends the transaction, and returns the work that executes it. */
+    Pipeline.Work exec() {
+        Optional<ClientState.Transaction> transaction = client.transaction();
+        if (transaction.isEmpty()) {
+            return callback -> callback.accept(Errors.failure("ERR EXEC without MULTI"));
+        }
+        ClientState.Watched watched = client.end();
+        if (transaction.get().isAborted()) {
+            return callback -> callback.accept(Errors.failure(Errors.ABORTED));
+        }
+        try {
+            return exec(transaction.get().commands(), watched);
+        } catch (CommandException rejected) {
+            return callback -> callback.accept(rejected.reply());
+        }
+    }
+
+    private Pipeline.Work exec(List<Prepared> commands, ClientState.Watched watched) throws CommandException {
+        List<Prepared.Keyed> keyed = commands.stream()
+                .filter(Prepared.Keyed.class::isInstance)
+                .map(Prepared.Keyed.class::cast)
+                .toList();
+        if (keyed.isEmpty() && watched.partition().isEmpty()) {
+            return callback -> callback.accept(combine(commands, List.of()));
+        }
+        List<Arguments> arguments =
+                keyed.stream().map(Prepared.Keyed::arguments).toList();
+        Call call = calls.call(
+                calls.partition(keyed, watched.partition()),
+                keyed,
+                () -> watched.hasFailed() ? Unit.EMPTY : new Unit(arguments, true, watched.revisions()));
+        return callback -> lanes.add(call, reply -> {
+            if (watched.hasFailed()) {
+                callback.accept(Errors.failure(Errors.ABORTED));
+            } else {
+                callback.accept(reply instanceof Reply.Array(List<Reply> replies) ? combine(commands, replies) : reply);
+            }
+        });
     }
 
     private static Reply combine(List<Prepared> commands, List<Reply> ofOperations) {
@@ -154,7 +151,7 @@ final class Transactions {
             switch (each) {
                 case Prepared.Immediate(var reply) -> replies.add(reply.get());
                 case Prepared.Keyed _ -> replies.add(next.next());
-                case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Watch _, Prepared.Control _ ->
+                case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Control _ ->
                     throw new IllegalStateException("not in a transaction");
             }
         }

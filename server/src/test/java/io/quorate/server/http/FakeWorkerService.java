@@ -19,13 +19,17 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -167,6 +171,16 @@ final class FakeWorkerService implements WorkerService {
         callback.accept(nextRead.orElseGet(() -> Optional.ofNullable(records.get(key))
                 .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
                 .orElseGet(() -> new ReadOutcome.Missing(served))));
+    }
+
+    @Override
+    public OptionalInt featureLevel() {
+        return OptionalInt.of(FeatureLevel.CURRENT);
+    }
+
+    @Override
+    public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+        throw new AssertionError("not used by the HTTP server");
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.lua.LuaEngine;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.PositionSource;
@@ -23,17 +25,8 @@ import java.util.stream.Stream;
 
 /** A Redis connection without a socket, which captures the replies. */
 final class FakeConnection {
-    static final RedisSettings SETTINGS = new RedisSettings(
-            "127.0.0.1",
-            7_001,
-            2_000,
-            1 << 20,
-            false,
-            false,
-            1 << 26,
-            _ -> {},
-            AccessService.OPEN,
-            _ -> Optional.empty());
+    static final ScriptEngine SCRIPTS = new LuaEngine();
+    static final RedisSettings SETTINGS = settings(7_001, false, false, AccessService.OPEN);
 
     final FakeKeyspace cluster;
     final Deque<Runnable> timers = new ArrayDeque<>();
@@ -47,6 +40,22 @@ final class FakeConnection {
     private final Pipeline pipeline;
     private final CommandDispatcher dispatcher;
 
+    static RedisSettings settings(int port, boolean strictMultikey, boolean allowFlush, AccessService access) {
+        return new RedisSettings(
+                "127.0.0.1",
+                port,
+                2_000,
+                30_000,
+                1 << 20,
+                strictMultikey,
+                allowFlush,
+                1 << 26,
+                _ -> {},
+                access,
+                _ -> Optional.empty(),
+                SCRIPTS);
+    }
+
     FakeConnection(FakeKeyspace cluster) {
         this(cluster, SETTINGS, new ClientRegistry());
     }
@@ -57,16 +66,22 @@ final class FakeConnection {
             fetchedCursors.add(address);
             whenAnswered.accept(new PositionSource.Result.Known(positionElsewhere));
         });
-        ClientState client =
-                new ClientState(registry.next(), "127.0.0.1:50000", "127.0.0.1:7001", registry, settings, positions);
+        ClientState client = new ClientState(
+                registry.next(),
+                "127.0.0.1:50000",
+                "127.0.0.1:7001",
+                registry,
+                caller -> new Cluster(cluster, settings, caller, (_, step) -> timers.addLast(step), broken::add),
+                positions);
         registry.add(client);
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
+                client.cluster(),
+                client.ackTracker(),
                 () -> true,
                 answered -> ReplyWriter.write(answered.reply(), answered.version(), out));
-        Cluster access = new Cluster(cluster, settings, client::caller, (_, step) -> timers.addLast(step), broken::add);
-        dispatcher = new CommandDispatcher(
-                access, client, pipeline, (family, outcome, _) -> metered.add(family + " " + outcome));
+        dispatcher =
+                new CommandDispatcher(client, pipeline, (family, outcome, _) -> metered.add(family + " " + outcome));
     }
 
     /** Sends a space-separated command and returns the {@link #replies}. */
@@ -75,10 +90,13 @@ final class FakeConnection {
         return replies();
     }
 
-    /** Sends a command without reading replies. */
-    void send(String line) {
-        List<Bytes> words = InlineParser.split(Bytes.utf8(line)).orElseThrow();
-        dispatcher.dispatch(words, words.stream().mapToInt(Bytes::length).sum());
+    /** Sends commands in one packet, without reading replies. */
+    void send(String... lines) {
+        for (String line : lines) {
+            List<Bytes> words = InlineParser.split(Bytes.utf8(line)).orElseThrow();
+            dispatcher.dispatch(words, words.stream().mapToInt(Bytes::length).sum());
+        }
+        pipeline.advance();
         if (!broken.isEmpty()) {
             throw new AssertionError("a command failed", broken.getFirst());
         }

@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.Consistency;
 import io.quorate.api.ItemResult;
 import io.quorate.api.KeyedRecord;
@@ -20,16 +21,28 @@ import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.log.Publication;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.wire.ItemResultsV1;
-import io.quorate.server.redis.protocol.Arguments;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +50,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -60,6 +74,18 @@ final class FakeKeyspace implements WorkerService {
     /** If set, scans wait here until they are run. */
     Optional<Deque<Runnable>> heldScans = Optional.empty();
 
+    final List<RunRequest> runs = new ArrayList<>();
+
+    /** Outcomes to return in place of executing the next Redis requests. */
+    final Deque<RunOutcome> nextRuns = new ArrayDeque<>();
+
+    /** The committed messages, in order. */
+    final List<Publication> published = new ArrayList<>();
+
+    /** After how many units a request ends. */
+    int unitsPerRun = RunRequest.MAX_UNITS;
+
+    int level = FeatureLevel.CURRENT;
     int acks = 2;
     int partitions = PARTITIONS;
     private final Partitioning partitioning = new Partitioning(PARTITIONS);
@@ -186,6 +212,54 @@ final class FakeKeyspace implements WorkerService {
             }
             callback.accept(outcome);
         });
+    }
+
+    @Override
+    public OptionalInt featureLevel() {
+        return OptionalInt.of(level);
+    }
+
+    @Override
+    public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+        runs.add(request);
+        RunOutcome planned = nextRuns.pollFirst();
+        response(() -> callback.accept(planned == null ? done(request) : planned));
+    }
+
+    private RunOutcome done(RunRequest request) {
+        Map<Bytes, ScriptEngine.Program> programs = new TreeMap<>();
+        request.scripts()
+                .forEach(script -> programs.put(
+                        script.sha1(),
+                        FakeConnection.SCRIPTS.find(script.sha1()).orElseThrow()));
+        var scope = new Interpreter.Scope(
+                "", Permissions.ALL, programs, key -> partitioning.of(key) == request.partition());
+        List<Reply> replies = new ArrayList<>();
+        long before = index;
+        long publishedIndex = 0;
+        for (Unit unit :
+                request.units().subList(0, Math.min(unitsPerRun, request.units().size()))) {
+            var context = new Keyspace.Context(
+                    request.database(),
+                    System.currentTimeMillis(),
+                    request.maxValueBytes(),
+                    KeyspaceEvents.NONE,
+                    RedisEnvironment.NONE);
+            Keyspace keyspace = new Keyspace(context, this::current);
+            replies.add(new Interpreter(keyspace, scope).run(unit));
+            if (!keyspace.budget().isExceeded()) {
+                for (Keyspace.Cell cell : keyspace.cells()) {
+                    if (cell.isChanged()) {
+                        index++;
+                        apply(cell.write(Condition.ALWAYS));
+                    }
+                }
+                if (published.addAll(keyspace.publications())) {
+                    publishedIndex = ++index;
+                }
+            }
+        }
+        return new RunOutcome.Done(replies, index > before ? acks : 0, publishedIndex, false);
     }
 
     @Override

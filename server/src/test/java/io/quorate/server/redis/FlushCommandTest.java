@@ -22,17 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FlushCommandTest {
     private static final List<Integer> PARTITIONS =
             IntStream.range(0, FakeKeyspace.PARTITIONS).boxed().toList();
-    private static final RedisSettings ALLOWED = new RedisSettings(
-            "127.0.0.1",
-            7_001,
-            2_000,
-            1 << 20,
-            false,
-            true,
-            1 << 26,
-            _ -> {},
-            AccessService.OPEN,
-            _ -> Optional.empty());
+    private static final RedisSettings ALLOWED = FakeConnection.settings(7_001, false, true, AccessService.OPEN);
 
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final ClientRegistry registry = new ClientRegistry();

@@ -9,7 +9,6 @@ import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.RedisSettings;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,17 +58,7 @@ class KeyCommandsTest {
 
     @Test
     void strictMultikeyRejectsCommandsThatSpanPartitions() {
-        RedisSettings strict = new RedisSettings(
-                "127.0.0.1",
-                7_001,
-                2_000,
-                1 << 20,
-                true,
-                false,
-                1 << 26,
-                _ -> {},
-                AccessService.OPEN,
-                _ -> Optional.empty());
+        RedisSettings strict = FakeConnection.settings(7_001, true, false, AccessService.OPEN);
         FakeConnection strictly = new FakeConnection(cluster, strict, new ClientRegistry());
         assertThat(strictly.call("MGET " + keys(20))).startsWith("-CROSSSLOT ");
         assertThat(strictly.call("MGET {t}1 {t}2")).isEqualTo("*2 $-1 $-1");

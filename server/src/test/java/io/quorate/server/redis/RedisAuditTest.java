@@ -14,18 +14,17 @@ import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.ScanPositions;
+import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** What Redis connections write to the audit log. */
 class RedisAuditTest {
     private final List<String> noted = new ArrayList<>();
-    private final RedisSettings settings = new RedisSettings(
-            "127.0.0.1", 7_001, 2_000, 1 << 20, false, false, 1 << 26, _ -> {}, new Audited(), _ -> Optional.empty());
+    private final RedisSettings settings = FakeConnection.settings(7_001, false, false, new Audited());
 
     /** Accepts any password; ann may read every key. */
     private final class Audited implements AccessService {
@@ -78,7 +77,7 @@ class RedisAuditTest {
                 "127.0.0.1:50000",
                 "127.0.0.1:7001",
                 new ClientRegistry(),
-                settings,
+                caller -> new Cluster(new FakeKeyspace(), settings, caller, (_, _) -> {}, _ -> {}),
                 new ScanPositions(System::nanoTime, (_, _, _) -> {}));
 
         client.certified("ann");

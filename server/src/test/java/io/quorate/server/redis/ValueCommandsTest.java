@@ -10,7 +10,6 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.server.redis.execution.Execution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,7 +182,7 @@ class ValueCommandsTest {
         connection.send("APPEND k x");
         connection.runTimers();
         assertThat(connection.replies()).startsWith("-TRYAGAIN");
-        assertThat(cluster.reads).hasSize(Execution.MAX_ATTEMPTS);
+        assertThat(cluster.reads).hasSize(24);
     }
 
     @ParameterizedTest

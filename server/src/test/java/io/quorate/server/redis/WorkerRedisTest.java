@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.execution.RedisLimits;
-import io.quorate.server.redis.execution.RedisSettings;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -37,17 +36,7 @@ class WorkerRedisTest {
             vertx,
             context,
             cluster,
-            new RedisSettings(
-                    "127.0.0.1",
-                    0,
-                    2_000,
-                    1 << 20,
-                    false,
-                    false,
-                    1 << 26,
-                    _ -> {},
-                    AccessService.OPEN,
-                    _ -> Optional.empty()),
+            FakeConnection.settings(0, false, false, AccessService.OPEN),
             CommandMeter.NONE,
             (_, _, _) -> {},
             LIMITS);

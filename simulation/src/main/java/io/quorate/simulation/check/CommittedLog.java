@@ -98,7 +98,7 @@ public final class CommittedLog {
                 keys.forEach(stateKey -> record(index, stateKey, Optional.empty()));
                 cleared.add(index);
             }
-            case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+            case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
     }
 

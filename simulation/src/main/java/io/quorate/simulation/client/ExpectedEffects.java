@@ -57,7 +57,7 @@ final class ExpectedEffects {
             case Change.Clear _ ->
                 command instanceof Command.Clear && entry.changes().size() == 1;
             case Change.Expire _, Change.RecordOutcome _, Change.RenewSession _ -> false;
-            case Change.Barrier _, Change.Checksum _, Change.Time _ -> false;
+            case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> false;
         });
     }
 

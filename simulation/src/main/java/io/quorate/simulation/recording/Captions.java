@@ -17,6 +17,7 @@ import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.redis.RunOutcome;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.recording.Recording.Answer;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class Captions {
                             Change.RecordOutcome _,
                             Change.RenewSession _,
                             Change.Time _,
+                            Change.Publish _,
                             Change.Checksum _ -> "";
                 })
                 .filter(text -> !text.isEmpty())
@@ -152,8 +154,9 @@ public final class Captions {
             case ClientReply.Read(ReadOutcome.Found found) ->
                 Answer.done("value " + text(found.record().value()));
             case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("not found");
-            case ClientReply.Watched _ -> Answer.done("");
-            case ClientReply.Written _, ClientReply.Read _, ClientReply.Scanned _ -> Answer.REFUSED;
+            case ClientReply.Watched _, ClientReply.Ran(RunOutcome.Done _) -> Answer.done("");
+            case ClientReply.Ran(RunOutcome.Unknown _) -> Answer.UNKNOWN;
+            case ClientReply.Written _, ClientReply.Read _, ClientReply.Ran _, ClientReply.Scanned _ -> Answer.REFUSED;
         };
     }
 

@@ -100,8 +100,13 @@ public final class Evaluation {
     }
 
     /** Converts a stored record's times to wall-clock time. */
-    Record toWallTime(Record stored) {
+    public Record toWallTime(Record stored) {
         return offset.toWallTime(stored);
+    }
+
+    /** The log time of the entry, as a wall-clock time. */
+    public long wallMillis() {
+        return offset.toWallTime(logTimeMillis);
     }
 
     private Verdict stored(Value value, long expiresMillis, Optional<Bytes> result) {

@@ -81,6 +81,21 @@ final class Batch {
         return uncommitted instanceof Lookup.NotInMemory ? replica.table().lookup(space, key) : uncommitted;
     }
 
+    /** Whether the key's latest version is in an uncommitted entry or in the open one. */
+    boolean isUncommitted(Space space, Bytes key) {
+        return !(tail.lookup(space, key) instanceof Lookup.NotInMemory);
+    }
+
+    /** Whether the open entry changes the key. */
+    boolean changes(Space space, Bytes key) {
+        return changedKeys(space).contains(key);
+    }
+
+    /** Whether the open entry stays within its usual size with that many more changes and bytes. */
+    boolean hasRoomFor(int moreChanges, long moreBytes) {
+        return changes.size() + moreChanges < MAX_CHANGES && bytes + moreBytes <= MAX_BYTES;
+    }
+
     /** Returns the number of idempotency keys and sessions, including uncommitted ones. */
     int idempotencyRecords() {
         return replica.table().idempotencyRecords() + tail.idempotencyRecords();
@@ -189,7 +204,7 @@ final class Batch {
             case Change.Expire expire -> changedKeys(expire.space()).add(expire.key());
             case Change.RecordOutcome remember -> ids.add(remember.id());
             case Change.RenewSession renew -> ids.add(renew.id());
-            case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+            case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
         if (changes.isEmpty()) {
             logTimeMillis();

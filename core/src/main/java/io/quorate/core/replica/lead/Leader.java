@@ -12,6 +12,7 @@ import io.quorate.core.message.Directive;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.catchup.Replicator;
@@ -36,7 +37,7 @@ import java.util.List;
  * <li>Replication: {@link LeaderTerm} tracks the peers, {@link Replicator} sends to them, and {@link StallDetector}
  *     detects a lost quorum.
  * <li>Writes: {@link Writes} evaluates them into the {@link Batch}, {@link WriteResponder} responds, and {@link
- *     WriteTracer} adds timings on request.
+ *     WriteTracer} adds timings on request. {@link Runs} evaluates Redis commands.
  * <li>Reads: {@link Reads}, {@link Scans} and {@link Watches} use the {@link Lease} to prove that no other leader
  *     exists.
  * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
@@ -58,6 +59,7 @@ public final class Leader {
     private final Reads reads;
     private final StallDetector stall;
     private final Writes writes;
+    private final Runs runs;
     private final Scans scans;
     private final Watches watches;
     private final ExpirySweeper sweeper;
@@ -78,7 +80,9 @@ public final class Leader {
         this.lease = new Lease(replica, context, term);
         this.reads = new Reads(replica, context, term, lease, batch);
         this.stall = new StallDetector(replica, context, lease);
-        this.writes = new Writes(replica, context, term, batch, lease, stall, responder);
+        WriteLimits limits = new WriteLimits(replica, context, term, stall, responder);
+        this.writes = new Writes(replica, context, term, batch, lease, limits, responder);
+        this.runs = new Runs(replica, context, term, batch, lease, limits);
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
         this.sweeper = new ExpirySweeper(replica, context, batch);
@@ -124,6 +128,7 @@ public final class Leader {
         switch (request) {
             case ClientRequest.Write(WriteRequest write) -> writes.write(origin, write, deadlineNanos);
             case ClientRequest.Read(ReadRequest read) -> reads.read(origin, read.key(), deadlineNanos);
+            case ClientRequest.Run(RunRequest run) -> runs.run(origin, run, deadlineNanos);
             case ClientRequest.Scan(ScanRequest scan) -> scans.scan(origin, scan, deadlineNanos);
             case ClientRequest.Watch(WatchRequest watch) -> watches.watch(origin, watch, deadlineNanos);
         }
@@ -168,6 +173,7 @@ public final class Leader {
         replica.committed(committed);
         establishIfReady();
         writes.respondToCommitted();
+        runs.respondToCommitted();
         reads.advanced();
         watches.advanced();
         replicator.commitAdvanced();
@@ -252,6 +258,7 @@ public final class Leader {
         term.end();
         responder.stepDown();
         writes.stepDown();
+        runs.stepDown();
         lease.stepDown();
         reads.stepDown();
         watches.stepDown();

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.table.Lookup;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class UncommittedTail {
                 keys.clear();
                 cleared = index;
             }
-            case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+            case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
     }
 
@@ -62,7 +63,7 @@ final class UncommittedTail {
                 case Change.RecordOutcome remember -> remove(Space.IDEMPOTENCY, remember.id(), entry.index());
                 case Change.RenewSession renew -> remove(Space.IDEMPOTENCY, renew.id(), entry.index());
                 case Change.Clear _ -> cleared = cleared == entry.index() ? 0 : cleared;
-                case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+                case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
             }
         }
     }
@@ -77,7 +78,7 @@ final class UncommittedTail {
     private static int idempotencyRecords(Change change) {
         return switch (change) {
             case Change.RecordOutcome _ -> 1;
-            case Change.Expire expire -> expire.space() == Space.IDEMPOTENCY ? -1 : 0;
+            case Change.Expire expire -> IdempotencyIds.isCounted(expire.space(), expire.key()) ? -1 : 0;
             default -> 0;
         };
     }

@@ -29,6 +29,22 @@ final class WriteLimits {
 
     /** Returns the rejection, or empty if the write is admitted. */
     Optional<Outcome> rejection(WriteRequest request, long deadlineNanos) {
+        boolean addsData = (context.diskIsLow() || context.memoryIsShort()) && !addsNoData(request);
+        if (addsData && context.diskIsLow()) {
+            return Optional.of(diskFull());
+        }
+        Optional<Outcome.NotApplied> busy = backpressure(deadlineNanos, addsData);
+        return busy.isPresent() ? Optional.of(busy.get()) : responder.rejection(request);
+    }
+
+    Outcome.NotApplied diskFull() {
+        return new Outcome.NotApplied(
+                Problem.DISK_FULL,
+                "the disk of worker %s is nearly full: free space, or delete keys".formatted(context.self.worker()));
+    }
+
+    /** Returns the rejection if the write cannot commit now, but may later. */
+    Optional<Outcome.NotApplied> backpressure(long deadlineNanos, boolean addsData) {
         if (context.nanos() >= deadlineNanos) {
             return notApplied(Problem.NO_QUORUM, "the deadline passed before the leader could process the write");
         }
@@ -42,13 +58,7 @@ final class WriteLimits {
                                     replica.partition,
                                     Responder.SEE_STATUS));
         }
-        if (context.diskIsLow() && !addsNoData(request)) {
-            return notApplied(
-                    Problem.DISK_FULL,
-                    "the disk of worker %s is nearly full: free space, or delete keys"
-                            .formatted(context.self.worker()));
-        }
-        if (context.memoryIsShort() && !addsNoData(request)) {
+        if (context.memoryIsShort() && addsData) {
             return notApplied(
                     Problem.OVERLOADED,
                     "worker %s is short of memory until it has flushed to its store".formatted(context.self.worker()));
@@ -58,7 +68,7 @@ final class WriteLimits {
                 || replica.uncommittedBytes() > context.settings.maxUncommittedBytes();
         return full
                 ? notApplied(Problem.OVERLOADED, "too many writes are queued in partition " + replica.partition)
-                : responder.rejection(request);
+                : Optional.empty();
     }
 
     /** An idempotent write that reads does add data, because its results are recorded. */
@@ -70,7 +80,7 @@ final class WriteLimits {
                                         && request.name().isEmpty()));
     }
 
-    private static Optional<Outcome> notApplied(Problem problem, String detail) {
+    private static Optional<Outcome.NotApplied> notApplied(Problem problem, String detail) {
         return Optional.of(new Outcome.NotApplied(problem, detail));
     }
 }

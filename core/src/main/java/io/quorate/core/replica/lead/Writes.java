@@ -56,14 +56,14 @@ final class Writes {
             LeaderTerm term,
             Batch batch,
             Lease lease,
-            StallDetector stall,
+            WriteLimits limits,
             WriteResponder responder) {
         this.replica = replica;
         this.context = context;
         this.term = term;
         this.batch = batch;
         this.responder = responder;
-        this.limits = new WriteLimits(replica, context, term, stall, responder);
+        this.limits = limits;
         this.loads = new PendingLoads(replica, this::resume);
         this.rejections = new PendingRejections(replica, lease, responder);
         this.deduplicator = new Deduplicator(

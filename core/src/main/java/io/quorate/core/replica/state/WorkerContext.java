@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.replica.table.EntrySizes;
@@ -55,6 +56,9 @@ public final class WorkerContext {
     public final long incarnation;
     public final WorkerSettings settings;
     public final Rules rules;
+    public final ScriptScheduler scripts = new ScriptScheduler(this);
+    public RedisEnvironment redis = RedisEnvironment.NONE;
+
     /** A shared scratch buffer for encoding. */
     final ByteWriter writer = new ByteWriter();
 

@@ -34,6 +34,7 @@ public final class EntrySizes {
             case Change.Expire expire -> OBJECT_BYTES + expire.key().length();
             case Change.RecordOutcome remember -> of(remember.id(), remember.record());
             case Change.RenewSession renew -> of(renew.id(), renew.record());
+            case Change.Publish publish -> OBJECT_BYTES + publish.publication().bytes();
             case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _ -> OBJECT_BYTES;
         };
     }

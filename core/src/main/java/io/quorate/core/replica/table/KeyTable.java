@@ -5,6 +5,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
@@ -141,11 +142,11 @@ public final class KeyTable {
             }
             case Change.RenewSession renew -> active.put(Space.IDEMPOTENCY, renew.id(), renew.record(), writer, bytes);
             case Change.Expire expire -> {
-                idempotencyRecords -= expire.space() == Space.IDEMPOTENCY ? 1 : 0;
+                idempotencyRecords -= IdempotencyIds.isCounted(expire.space(), expire.key()) ? 1 : 0;
                 active.remove(expire.space(), expire.key(), bytes);
             }
             case Change.Clear _ -> active.clear(bytes);
-            case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+            case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.CONNECTION;
+import static io.quorate.core.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
@@ -8,10 +8,11 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Denial;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.AccessService.AuthResult;
-import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.CommandException;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ final class AuthCommands {
 
     private AuthCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(
                 CONNECTION.keyless("AUTH", -2, "Authenticates with a password or a token.", AuthCommands::auth),
                 CONNECTION.keyless("ACL", -2, "Returns the authenticated user (ACL WHOAMI).", AuthCommands::acl));

@@ -1,12 +1,14 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.SERVER;
+import static io.quorate.core.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.CommandException;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.function.Predicate;
 final class CatalogCommands {
     private CatalogCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(SERVER.keyless("COMMAND", -1, "Returns information about commands.", CatalogCommands::command));
     }
 
@@ -30,7 +32,7 @@ final class CatalogCommands {
             case "COUNT" ->
                 new Prepared.Immediate(() -> new Reply.Int(CommandTable.all().size()));
             case "LIST" -> {
-                Predicate<CommandSpec> wanted = listed(arguments);
+                Predicate<CommandSpec<Preparation>> wanted = listed(arguments);
                 yield new Prepared.Immediate(() -> new Reply.Array(CommandTable.all().stream()
                         .filter(wanted)
                         .map(spec -> Reply.bulk(lower(spec)))
@@ -44,7 +46,7 @@ final class CatalogCommands {
         };
     }
 
-    private static Predicate<CommandSpec> listed(Arguments arguments) throws CommandException {
+    private static Predicate<CommandSpec<Preparation>> listed(Arguments arguments) throws CommandException {
         if (arguments.count() == 2) {
             return _ -> true;
         }
@@ -62,18 +64,21 @@ final class CatalogCommands {
     }
 
     /** Returns the Redis ACL categories of a command. */
-    private static List<String> categories(CommandSpec spec) {
+    private static List<String> categories(CommandSpec<Preparation> spec) {
         String access = spec.flags().contains("write") ? "write" : "read";
         return switch (spec.family()) {
             case STRING, NUMBER -> List.of("string", access);
             case KEY, EXPIRY, LISTING -> List.of("keyspace", access);
+            case BITMAP -> List.of("bitmap", access);
+            case SCRIPT -> List.of("scripting");
+            case PUBSUB -> List.of("pubsub");
             case TRANSACTION -> List.of("transaction");
             case CONNECTION -> List.of("connection");
             case SERVER, OTHER -> List.of();
         };
     }
 
-    private static Collection<CommandSpec> named(List<Bytes> names) {
+    private static Collection<CommandSpec<Preparation>> named(List<Bytes> names) {
         if (names.isEmpty()) {
             return CommandTable.all();
         }
@@ -83,7 +88,7 @@ final class CatalogCommands {
                 .toList();
     }
 
-    private static Reply docs(Collection<CommandSpec> specs) {
+    private static Reply docs(Collection<CommandSpec<Preparation>> specs) {
         return new Reply.Pairs(specs.stream()
                 .map(spec -> ConnectionCommands.pair(
                         lower(spec),
@@ -94,7 +99,7 @@ final class CatalogCommands {
                 .toList());
     }
 
-    private static Reply infos(Collection<CommandSpec> specs) {
+    private static Reply infos(Collection<CommandSpec<Preparation>> specs) {
         return new Reply.Array(specs.stream().map(CatalogCommands::info).toList());
     }
 
@@ -108,7 +113,7 @@ final class CatalogCommands {
         return new Reply.Array(infos);
     }
 
-    private static Reply info(CommandSpec spec) {
+    private static Reply info(CommandSpec<Preparation> spec) {
         Reply none = new Reply.Array(List.of());
         return new Reply.Array(List.of(
                 Reply.bulk(lower(spec)),
@@ -126,7 +131,7 @@ final class CatalogCommands {
                 none));
     }
 
-    private static String lower(CommandSpec spec) {
+    private static String lower(CommandSpec<Preparation> spec) {
         return spec.name().toLowerCase(Locale.ROOT);
     }
 }

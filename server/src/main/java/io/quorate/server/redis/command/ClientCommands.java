@@ -1,12 +1,13 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.CONNECTION;
+import static io.quorate.core.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.CommandException;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandSpec;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class ClientCommands {
 
     private ClientCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(CONNECTION.keyless(
                 "CLIENT", -2, "Sets or returns information about connections.", ClientCommands::client));
     }

@@ -4,10 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Errors;
 import io.quorate.server.redis.execution.AckTracker;
+import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
-import io.quorate.server.redis.protocol.Errors;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one connection: identity, client metadata and the open transaction. Confined to the event loop. */
@@ -24,14 +27,21 @@ public final class ClientState {
     public static final class Watched {
         private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
         private OptionalInt partition = OptionalInt.empty();
+        private int requested;
         private boolean failed;
 
         public OptionalInt partition() {
             return partition;
         }
 
-        public void in(int wanted) {
-            partition = OptionalInt.of(wanted);
+        /** Counts keys whose revisions have been requested; returns false if there are too many. */
+        public boolean add(int inPartition, int keys) {
+            if (requested + keys > RedisLimits.MAX_WATCHED) {
+                return false;
+            }
+            partition = OptionalInt.of(inPartition);
+            requested += keys;
+            return true;
         }
 
         /** Records that a watched key could not be read, so the transaction must abort. */
@@ -58,6 +68,11 @@ public final class ClientState {
             return commands;
         }
 
+        /** The size of the queued commands. */
+        public int bytes() {
+            return (int) Math.min(bytes, RedisLimits.MAX_QUEUED_BYTES);
+        }
+
         public boolean isAborted() {
             return aborted;
         }
@@ -81,6 +96,7 @@ public final class ClientState {
     private final String remote;
     private final String local;
     private final ClientRegistry registry;
+    private final Cluster cluster;
     private final RedisSettings settings;
     private final ScanPositions positions;
     private final long startNanos = System.nanoTime();
@@ -92,21 +108,24 @@ public final class ClientState {
     private Bytes library = Bytes.EMPTY;
     private Bytes libraryVersion = Bytes.EMPTY;
     private String lastCommand = "";
+    private int database;
     private boolean invalidDatabase;
     private Caller caller;
 
+    /** @param cluster creates the connection's view of the cluster, given its current caller */
     public ClientState(
             long id,
             String remote,
             String local,
             ClientRegistry registry,
-            RedisSettings settings,
+            Function<Supplier<Caller>, Cluster> cluster,
             ScanPositions positions) {
         this.id = id;
         this.remote = remote;
         this.local = local;
         this.registry = registry;
-        this.settings = settings;
+        this.cluster = cluster.apply(this::caller);
+        this.settings = this.cluster.settings();
         this.positions = positions;
         this.caller = Caller.anonymous(address());
     }
@@ -158,6 +177,10 @@ public final class ClientState {
         return registry;
     }
 
+    public Cluster cluster() {
+        return cluster;
+    }
+
     public RedisSettings settings() {
         return settings;
     }
@@ -194,13 +217,22 @@ public final class ClientState {
         libraryVersion = wanted;
     }
 
-    /** Whether the last SELECT requested a database that does not exist. */
+    /** Whether the last SELECT failed. */
     public boolean hasInvalidDatabase() {
         return invalidDatabase;
     }
 
-    void invalidDatabase(boolean now) {
-        invalidDatabase = now;
+    public int database() {
+        return database;
+    }
+
+    void select(int selected) {
+        database = selected;
+        invalidDatabase = false;
+    }
+
+    void selectFailed() {
+        invalidDatabase = true;
     }
 
     public void sent(String command) {
@@ -232,7 +264,7 @@ public final class ClientState {
         end();
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
-        invalidDatabase = false;
+        select(0);
         caller = Caller.anonymous(address());
     }
 
@@ -241,7 +273,8 @@ public final class ClientState {
         int queued = transaction == null ? -1 : transaction.commands().size();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name=" + Errors.abbreviate(name) + " age="
                 + (System.nanoTime() - startNanos) / 1_000_000_000 + " flags=" + (transaction == null ? 'N' : 'x')
-                + " db=0 multi=" + queued + " watch=" + watched.revisions().size() + " cmd="
+                + " db=" + database + " multi=" + queued + " watch="
+                + watched.revisions().size() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
                 + " user=" + user() + " lib-name=" + Errors.abbreviate(library) + " lib-ver="
                 + Errors.abbreviate(libraryVersion)

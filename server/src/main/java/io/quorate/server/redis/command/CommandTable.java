@@ -1,5 +1,8 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.redis.command.CommandSpec;
+import io.quorate.core.redis.command.LeaderCommand;
+import io.quorate.core.redis.command.LeaderCommands;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -7,39 +10,46 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All supported commands, by name. */
+/** All supported commands, by name: those that {@link LeaderCommands a leader runs}, and those that the gateway serves. */
 public final class CommandTable {
-    private static final Map<String, CommandSpec> BY_NAME = byName();
+
+    private static final Map<String, CommandSpec<Preparation>> BY_NAME = byName();
 
     private CommandTable() {}
 
-    private static Map<String, CommandSpec> byName() {
-        Map<String, CommandSpec> byName = new TreeMap<>();
+    /** A gateway's row replaces the leader's row of the same name. */
+    private static Map<String, CommandSpec<Preparation>> byName() {
+        Map<String, CommandSpec<Preparation>> byName = new TreeMap<>();
+        LeaderCommands.all().forEach(spec -> byName.put(spec.name(), spec.withHandler(forwarded(spec))));
         Stream.of(
                         ConnectionCommands.all(),
                         AuthCommands.all(),
                         ClientCommands.all(),
                         ServerCommands.all(),
                         CatalogCommands.all(),
-                        StringCommands.all(),
-                        SetCommands.all(),
-                        NumberCommands.all(),
-                        KeyCommands.all(),
-                        MultiKeyCommands.all(),
-                        ExpiryCommands.all(),
                         ListingCommands.all(),
+                        ScriptCommands.all(),
                         TransactionCommands.all())
                 .flatMap(List::stream)
                 .forEach(spec -> byName.put(spec.name(), spec));
         return Map.copyOf(byName);
     }
 
+    /** A command such as PING, which needs no partition, runs at the gateway. */
+    private static Preparation forwarded(CommandSpec<LeaderCommand> spec) {
+        if (spec.firstKey() > 0 || spec.mayWrite()) {
+            return (arguments, _) -> new Prepared.Keyed(spec, arguments, Optional.empty());
+        }
+        return (arguments, client) ->
+                Prepared.known(spec.handler().run(arguments, client.cluster().localKeyspace(_ -> Optional.empty())));
+    }
+
     /** @param name in upper case */
-    public static Optional<CommandSpec> find(String name) {
+    public static Optional<CommandSpec<Preparation>> find(String name) {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    public static Collection<CommandSpec> all() {
+    public static Collection<CommandSpec<Preparation>> all() {
         return new TreeMap<>(BY_NAME).values();
     }
 }

@@ -1,13 +1,15 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.CONNECTION;
+import static io.quorate.core.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
-import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.CommandException;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +24,10 @@ final class ConnectionCommands {
 
     private ConnectionCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(
-                CONNECTION.keyless("PING", -1, "Returns PONG, or the given message.", ConnectionCommands::ping),
-                CONNECTION.keyless(
-                        "ECHO",
-                        2,
-                        "Returns the given message.",
-                        (arguments, client) -> Prepared.known(new Reply.Bulk(arguments.at(1)))),
                 CONNECTION.keyless("HELLO", -1, "Negotiates the protocol version.", ConnectionCommands::hello),
-                CONNECTION.keyless(
-                        "SELECT", 2, "Selects a database; only database 0 exists.", ConnectionCommands::select),
+                CONNECTION.keyless("SELECT", 2, "Selects a database.", ConnectionCommands::select),
                 CONNECTION.keyless(
                         "QUIT",
                         -1,
@@ -45,20 +40,25 @@ final class ConnectionCommands {
                         (arguments, client) -> new Prepared.Control(Prepared.Action.RESET)));
     }
 
-    private static Prepared ping(Arguments arguments, ClientState client) throws CommandException {
-        if (arguments.count() > 2) {
-            throw Errors.arity("ping");
-        }
-        return Prepared.known(arguments.count() == 1 ? new Reply.Simple("PONG") : new Reply.Bulk(arguments.at(1)));
-    }
-
-    /** Records an invalid SELECT, because a client that ignored the error would go on to modify database 0. */
+    /** Records a failed SELECT, because a client that ignored the error would go on to modify the wrong database. */
     private static Prepared select(Arguments arguments, ClientState client) throws CommandException {
-        boolean exists = arguments.integer(1) == 0;
-        client.invalidDatabase(!exists);
-        if (!exists) {
+        long database = arguments.integer(1);
+        if (database == client.database()) {
+            client.select(client.database());
+            return Prepared.known(Reply.OK);
+        }
+        if (client.transaction().isPresent()) {
+            client.transaction().get().abort();
+            throw new CommandException("ERR a transaction cannot change the database");
+        }
+        client.selectFailed();
+        if (database < 0 || database >= Databases.COUNT) {
             throw new CommandException("ERR DB index is out of range");
         }
+        if (database > 0) {
+            client.cluster().requireUpgraded("a database other than 0");
+        }
+        client.select((int) database);
         return Prepared.known(Reply.OK);
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.LISTING;
+import static io.quorate.core.redis.command.CommandFamily.LISTING;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -8,12 +8,15 @@ import io.quorate.api.Limits;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandFamily;
+import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.core.scan.CountScan;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.server.redis.execution.Cluster;
-import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +34,7 @@ final class ListingCommands {
 
     private ListingCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(
                 LISTING.keyless(
                         "SCAN",
@@ -50,8 +53,8 @@ final class ListingCommands {
                 flush("FLUSHDB", "Deletes all keys of database 0, the only database."));
     }
 
-    private static CommandSpec flush(String name, String summary) {
-        return new CommandSpec(name, -1, CommandFamily.LISTING, List.of("write"), 0, 0, 0, summary, FlushCommand::of);
+    private static CommandSpec<Preparation> flush(String name, String summary) {
+        return new CommandSpec<>(name, -1, CommandFamily.LISTING, List.of("write"), 0, 0, 0, summary, FlushCommand::of);
     }
 
     private static Prepared count(ClientState client) {

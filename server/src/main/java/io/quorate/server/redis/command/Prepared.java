@@ -1,11 +1,13 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.command.CommandSpec;
+import io.quorate.core.redis.command.LeaderCommand;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
-import io.quorate.server.redis.execution.KeyOperation;
-import io.quorate.server.redis.protocol.Reply;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -14,8 +16,9 @@ public sealed interface Prepared {
     /** Served locally; inside a transaction, evaluated at EXEC. */
     record Immediate(Supplier<Reply> reply) implements Prepared {}
 
-    /** An operation on keys. */
-    record Keyed(KeyOperation operation) implements Prepared {}
+    /** Runs at the leader of its keys. */
+    record Keyed(CommandSpec<LeaderCommand> spec, Arguments arguments, Optional<RunRequest.Script> script)
+            implements Prepared {}
 
     /** Runs with no other command of the connection, because it spans the cluster or depends on earlier commands. */
     record Exclusive(Task task) implements Prepared {}
@@ -26,13 +29,6 @@ public sealed interface Prepared {
      * @param protocol the RESP version of the reply
      */
     record Authentication(int protocol, Consumer<Consumer<Reply>> work) implements Prepared {}
-
-    /** The keys are watched until the next transaction ends. */
-    record Watch(List<Bytes> keys) implements Prepared {
-        public Watch {
-            keys = List.copyOf(keys);
-        }
-    }
 
     /** Changes the state of the connection. */
     record Control(Action action) implements Prepared {}

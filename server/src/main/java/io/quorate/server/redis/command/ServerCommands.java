@@ -1,14 +1,16 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.SERVER;
+import static io.quorate.core.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.fault.InjectedFaults;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.execution.RedisLimits;
-import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.CommandException;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,26 +21,12 @@ final class ServerCommands {
     /** The Redis version whose behaviour the supported commands follow. */
     static final String REDIS_VERSION = "7.4.0";
 
-    private static final long MICROS = 1_000;
-    private static final long MILLIS = 1_000;
-
     private ServerCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(
                 SERVER.keyless("INFO", -1, "Returns information about this worker.", InfoCommand::of),
-                SERVER.keyless("CONFIG", -2, "Returns configuration parameters.", ServerCommands::config),
-                SERVER.keyless(
-                        "TIME",
-                        1,
-                        "Returns the time.",
-                        (arguments, client) -> new Prepared.Immediate(ServerCommands::time)));
-    }
-
-    private static Reply time() {
-        long millis = InjectedFaults.wallMillis();
-        return new Reply.Array(List.of(
-                Reply.bulk(Long.toString(millis / MILLIS)), Reply.bulk(Long.toString(millis % MILLIS * MICROS))));
+                SERVER.keyless("CONFIG", -2, "Returns configuration parameters.", ServerCommands::config));
     }
 
     private static Prepared config(Arguments arguments, ClientState client) throws CommandException {
@@ -50,7 +38,7 @@ final class ServerCommands {
         }
         Map<String, String> values = new TreeMap<>(Map.of(
                 "appendonly", "yes",
-                "databases", "1",
+                "databases", Integer.toString(Databases.COUNT),
                 "maxclients", Integer.toString(RedisLimits.DEFAULT.connections()),
                 "maxmemory", "0",
                 "maxmemory-policy", "noeviction",

@@ -1,30 +1,21 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.server.redis.command.CommandFamily.TRANSACTION;
+import static io.quorate.core.redis.command.CommandFamily.TRANSACTION;
 
-import io.quorate.server.redis.protocol.CommandException;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.command.CommandSpec;
 import java.util.List;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH and WAIT. */
 final class TransactionCommands {
     private TransactionCommands() {}
 
-    static List<CommandSpec> all() {
+    static List<CommandSpec<Preparation>> all() {
         return List.of(
                 control("MULTI", Prepared.Action.MULTI, "Starts a transaction."),
                 control("EXEC", Prepared.Action.EXEC, "Executes a transaction."),
                 control("DISCARD", Prepared.Action.DISCARD, "Discards a transaction."),
                 control("UNWATCH", Prepared.Action.UNWATCH, "Stops watching all keys."),
-                new CommandSpec(
-                        "WATCH",
-                        -2,
-                        CommandFamily.TRANSACTION,
-                        List.of("noscript", "loading", "stale", "fast"),
-                        1,
-                        -1,
-                        1,
-                        "Aborts the next transaction if one of the keys changes.",
-                        (arguments, client) -> new Prepared.Watch(arguments.from(1))),
                 TRANSACTION.keyless(
                         "WAIT",
                         3,
@@ -40,7 +31,7 @@ final class TransactionCommands {
                         }));
     }
 
-    private static CommandSpec control(String name, Prepared.Action action, String summary) {
+    private static CommandSpec<Preparation> control(String name, Prepared.Action action, String summary) {
         return TRANSACTION.keyless(name, 1, summary, (arguments, client) -> new Prepared.Control(action));
     }
 }

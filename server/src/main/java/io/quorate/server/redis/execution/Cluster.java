@@ -3,23 +3,40 @@ package io.quorate.server.redis.execution;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
+import io.quorate.api.Record;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.replica.state.Responder;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.server.fault.InjectedFaults;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One connection's view of the cluster. It adds the caller and the request timeout to every request. */
 public final class Cluster {
+    private static final Reply.Failure NOT_READY =
+            Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet" + Responder.SEE_STATUS);
+
     public interface Timer {
         /** Runs the step on the event loop after a delay of at least 1 ms. */
         void after(long millis, Runnable step);
@@ -66,9 +83,41 @@ public final class Cluster {
         return Optional.ofNullable(partitioning);
     }
 
-    /** This worker's wall clock, in Unix milliseconds. */
-    long nowMillis() {
-        return InjectedFaults.wallMillis();
+    /** Returns the partitioning, or rejects the command until the map and the feature level are known. */
+    public Partitioning requirePartitioning() throws CommandException {
+        if (partitioning().isEmpty() || service.featureLevel().isEmpty()) {
+            throw new CommandException(NOT_READY.text());
+        }
+        return partitioning().orElseThrow();
+    }
+
+    /** Whether every node runs Redis commands at the leader. */
+    public boolean isUpgraded() {
+        return service.featureLevel().orElse(FeatureLevel.FIRST) >= FeatureLevel.V0_3;
+    }
+
+    /** Rejects a feature during a rolling upgrade from a release that lacks it. */
+    public void requireUpgraded(String feature) throws CommandException {
+        if (!isUpgraded()) {
+            requirePartitioning();
+            throw Errors.awaitsUpgrade(feature);
+        }
+    }
+
+    public ScriptEngine scripts() {
+        return settings.scripts();
+    }
+
+    /** Returns a keyspace of database 0 for commands that run on this worker, by its clock. */
+    public Keyspace localKeyspace(Function<Bytes, Optional<Record>> source) {
+        long now = InjectedFaults.wallMillis();
+        return new Keyspace(
+                new Keyspace.Context(0, now, settings.maxValueBytes(), KeyspaceEvents.NONE, RedisEnvironment.NONE),
+                source);
+    }
+
+    public void run(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
+        service.as(as).run(request, settings.commandTimeoutMillis(), guarded(callback));
     }
 
     public void after(long millis, Runnable step) {
@@ -88,7 +137,7 @@ public final class Cluster {
 
     void read(Bytes key, Consumer<ReadOutcome> callback) {
         service.as(caller.get())
-                .read(ReadRequest.linearizable(key), settings.requestTimeoutMillis(), guarded(callback));
+                .read(ReadRequest.linearizable(key), settings.commandTimeoutMillis(), guarded(callback));
     }
 
     public void write(WriteRequest request, Consumer<Outcome> callback) {

@@ -5,8 +5,9 @@ import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.Reply;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads keys of one partition concurrently and reports whether the results form a consistent snapshot. */
-public final class KeyReads {
+final class KeyReads {
     private static final int MAX_IN_FLIGHT = 8;
 
-    public sealed interface Result {
+    sealed interface Result {
         /** @param isSnapshot whether the records are known to have coexisted at one revision */
         record Seen(Map<Bytes, Optional<Record>> records, boolean isSnapshot) implements Result {}
 
@@ -28,7 +29,6 @@ public final class KeyReads {
 
     private final Cluster cluster;
     private final List<Bytes> keys;
-    private final ReadBudget budget;
     private final Consumer<Result> callback;
     private final Map<Bytes, Optional<Record>> records = new LinkedHashMap<>();
     /** The applied revision reported by the previous read. */
@@ -36,21 +36,21 @@ public final class KeyReads {
     /** Whether the reads reported different applied revisions, or a record newer than its applied revision. */
     private boolean sawConcurrentWrite;
 
+    private long bytes;
     private int started;
     private int inFlight;
     private Optional<Reply.Failure> failure = Optional.empty();
     private boolean ended;
 
     /** @param keys must be distinct */
-    public KeyReads(Cluster cluster, List<Bytes> keys, ReadBudget budget, Consumer<Result> callback) {
+    KeyReads(Cluster cluster, List<Bytes> keys, Consumer<Result> callback) {
         this.cluster = cluster;
         this.keys = keys;
-        this.budget = budget;
         this.callback = callback;
         keys.forEach(key -> records.put(key, Optional.empty()));
     }
 
-    public void start() {
+    void start() {
         while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started < keys.size()) {
             inFlight++;
             Bytes key = keys.get(started++);
@@ -73,8 +73,9 @@ public final class KeyReads {
                 records.put(key, Optional.of(record));
                 observe(served.applied());
                 sawConcurrentWrite |= record.revision().compareTo(served.applied()) > 0;
-                if (!budget.consume(record.bytes())) {
-                    failure = Optional.of(ReadBudget.exceeded());
+                bytes += record.value().bytes().length();
+                if (bytes > Budget.MAX_READ_BYTES) {
+                    failure = Optional.of(Errors.failure("ERR " + Budget.READS_TOO_MUCH));
                 }
             }
             case ReadOutcome.Missing(var served) -> observe(served.applied());

@@ -1,5 +1,7 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.core.redis.Unit;
+
 /**
  * Per-client and per-worker limits.
  *
@@ -9,7 +11,7 @@ package io.quorate.server.redis.execution;
  * @param commands pending commands across all connections; beyond it, sockets are paused and served in FIFO order
  * @param waitingCommands pending commands of one connection; beyond it, the socket is paused
  * @param waitingBytes the size of the arguments of those commands
- * @param runningCommands concurrent commands of one connection, on different partitions
+ * @param runningCommands concurrent requests of one connection, on different partitions
  * @param replyBytes unsent replies of one connection; beyond it, no command is started
  * @param stalledMillis how long a client may stall while sending a command or reading a reply
  */
@@ -24,12 +26,12 @@ public record RedisLimits(
         long replyBytes,
         long stalledMillis) {
     /** Limits on the commands between MULTI and EXEC. */
-    public static final int MAX_QUEUED = 1_024;
+    public static final int MAX_QUEUED = Unit.MAX_COMMANDS;
 
     public static final int MAX_QUEUED_BYTES = 4 << 20;
 
     /** The maximum number of watched keys per connection. */
-    public static final int MAX_WATCHED = 64;
+    public static final int MAX_WATCHED = 4_096;
 
     public static final RedisLimits DEFAULT =
             new RedisLimits(10_000, 8 << 20, 64L << 20, 4_096, 1_024, 8L << 20, 32, 1L << 20, 60_000);

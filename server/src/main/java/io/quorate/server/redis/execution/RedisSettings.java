@@ -2,6 +2,7 @@ package io.quorate.server.redis.execution;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.ScriptEngine;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -12,20 +13,24 @@ import java.util.function.Function;
  * @param host the bind address
  * @param port 0 picks a free port
  * @param requestTimeoutMillis the timeout of one cluster request; a command may need several
+ * @param commandTimeoutMillis how long a command on keys is retried
  * @param strictMultikey whether commands that span partitions are rejected
  * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
  * @param receivingBytes see {@link RedisLimits#receivingBytes}
  * @param opened called for each new connection before anything is read from it
  * @param user returns the user in a connection's client certificate
+ * @param scripts the script cache, which the worker's leaders use too
  */
 public record RedisSettings(
         String host,
         int port,
         long requestTimeoutMillis,
+        long commandTimeoutMillis,
         int maxValueBytes,
         boolean strictMultikey,
         boolean allowFlush,
         long receivingBytes,
         Consumer<ChannelPipeline> opened,
         AccessService access,
-        Function<ChannelPipeline, Optional<String>> user) {}
+        Function<ChannelPipeline, Optional<String>> user,
+        ScriptEngine scripts) {}

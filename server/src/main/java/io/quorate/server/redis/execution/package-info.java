@@ -1,8 +1,6 @@
 /**
- * Executes Redis key commands on the cluster.
- *
- * <p>A command is a {@code KeyOperation}. {@code ScatterGather} splits it by partition, and an {@code Execution} runs
- * each part, either as one write that the leader evaluates or as an optimistic read-modify-write.
+ * Sends Redis commands to the cluster. {@code Lanes} batches the {@code Call}s of a connection by partition. During a
+ * rolling upgrade, {@code CompareAndSet} runs them at the gateway instead.
  */
 @NullMarked
 package io.quorate.server.redis.execution;

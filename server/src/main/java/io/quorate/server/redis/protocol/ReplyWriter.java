@@ -2,7 +2,9 @@ package io.quorate.server.redis.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.quorate.core.redis.Reply;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /** Encodes replies as RESP2 or RESP3. */
@@ -30,12 +32,28 @@ public final class ReplyWriter {
             case Reply.Verbatim(String text) -> text(text, version, out);
             case Reply.Null _ -> line(out, version == RESP3 ? '_' : '$', version == RESP3 ? "" : "-1");
             case Reply.NullArray _ -> line(out, version == RESP3 ? '_' : '*', version == RESP3 ? "" : "-1");
-            case Reply.Array(var items) -> {
-                number(out, '*', items.size());
-                items.forEach(each -> write(each, version, out));
-            }
+            case Reply.Bool(boolean value) ->
+                line(out, version == RESP3 ? '#' : ':', version == RESP3 ? (value ? "t" : "f") : (value ? "1" : "0"));
+            case Reply.Real(String text) -> numeral(',', text, version, out);
+            case Reply.BigNumber(String digits) -> numeral('(', digits, version, out);
+            case Reply.Array(var items) -> items('*', items, version, out);
+            case Reply.Members(var items) -> items('~', items, version, out);
+            case Reply.Push(var items) -> items('>', items, version, out);
             case Reply.Pairs pairs -> pairs(pairs, version, out);
         }
+    }
+
+    private static void numeral(char kind, String text, int version, ByteBuf out) {
+        if (version == RESP3) {
+            line(out, kind, text);
+        } else {
+            write(Reply.bulk(text), version, out);
+        }
+    }
+
+    private static void items(char kind, List<Reply> items, int version, ByteBuf out) {
+        number(out, version == RESP3 ? kind : '*', items.size());
+        items.forEach(each -> write(each, version, out));
     }
 
     private static void text(String text, int version, ByteBuf out) {

@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
@@ -33,7 +34,8 @@ final class ClientServers {
             WorkerOptions options,
             SecureLinks secure,
             WorkerMetering metering,
-            AccessService access) {
+            AccessService access,
+            ScriptEngine scripts) {
         this.door = service;
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
@@ -44,7 +46,7 @@ final class ClientServers {
                 .withAccess(access, secure);
         this.positions =
                 new ScanPositionClient(vertx, secure.nodes(), options.settings().millis(Setting.REQUEST_TIMEOUT));
-        this.redis = redis(vertx, context, service, options, secure, metering, positions, access);
+        this.redis = redis(vertx, context, service, options, secure, metering, positions, access, scripts);
         this.http = new WorkerHttp(
                 vertx,
                 context,
@@ -67,7 +69,8 @@ final class ClientServers {
             SecureLinks secure,
             WorkerMetering metering,
             ScanPositionClient positions,
-            AccessService access) {
+            AccessService access,
+            ScriptEngine scripts) {
         if (options.redisPort().isEmpty()) {
             return Optional.empty();
         }
@@ -75,13 +78,15 @@ final class ClientServers {
                 options.host(),
                 options.redisPort().getAsInt(),
                 options.settings().millis(Setting.REQUEST_TIMEOUT),
+                options.settings().millis(Setting.REDIS_TIMEOUT),
                 options.settings().number(Setting.MAX_VALUE_BYTES),
                 options.settings().isYes(Setting.STRICT_MULTIKEY),
                 options.settings().isYes(Setting.ALLOW_FLUSH),
                 receivingBytes(options),
                 secure::offerRedis,
                 access,
-                secure::userAt);
+                secure::userAt,
+                scripts);
         PositionSource source = (address, cursor, whenAnswered) -> positions.fetch(
                 address,
                 cursor,

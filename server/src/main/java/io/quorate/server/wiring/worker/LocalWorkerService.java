@@ -22,10 +22,13 @@ import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -100,7 +103,10 @@ final class LocalWorkerService implements WorkerService {
             case ClientReply.Read(ReadOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Scanned(ScanOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Watched(WatchOutcome.NotServed(Problem problem, String _)) -> problem.type();
-            case ClientReply.Read _, ClientReply.Scanned _, ClientReply.Watched _ -> "served";
+            case ClientReply.Ran(RunOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Ran(RunOutcome.Unknown _) -> "unknown";
+            case ClientReply.Ran(RunOutcome.Done done) when done.acks() > 0 -> "applied";
+            case ClientReply.Read _, ClientReply.Ran _, ClientReply.Scanned _, ClientReply.Watched _ -> "served";
         };
     }
 
@@ -118,6 +124,19 @@ final class LocalWorkerService implements WorkerService {
                 new ClientRequest.Read(request),
                 timeoutMillis,
                 response -> callback.accept(((ClientReply.Read) response).outcome()));
+    }
+
+    @Override
+    public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+        request(
+                new ClientRequest.Run(request),
+                timeoutMillis,
+                response -> callback.accept(((ClientReply.Ran) response).outcome()));
+    }
+
+    @Override
+    public OptionalInt featureLevel() {
+        return loop.core().isRegistered() ? OptionalInt.of(loop.core().level()) : OptionalInt.empty();
     }
 
     @Override

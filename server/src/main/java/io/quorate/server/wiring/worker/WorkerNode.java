@@ -175,7 +175,10 @@ public final class WorkerNode {
     private Future<ClientServers.Bound> startServers(WorkerMetering metering) {
         LocalWorkerService service =
                 new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
-        ClientServers created = new ClientServers(vertx, context, service, options, secure, metering, authenticator);
+        WorkerRedisEnvironment redis = new WorkerRedisEnvironment(disk.store(), authenticator);
+        loop.core().attach(redis);
+        ClientServers created =
+                new ClientServers(vertx, context, service, options, secure, metering, authenticator, redis.scripts());
         servers = created;
         return created.start();
     }

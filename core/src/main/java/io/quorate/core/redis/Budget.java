@@ -1,0 +1,61 @@
+package io.quorate.core.redis;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits of one command, transaction or script. Once a limit is exceeded, the unit stops and all its changes are
+ * discarded. Work is counted, not timed, so that a script has the same result on every machine and in the simulation.
+ */
+public final class Budget {
+
+    /** The work of a unit's scripts. One unit of work is about the cost of one Lua instruction. */
+    public static final long MAX_WORK = 4_000_000;
+
+    /** The distinct keys that a unit reads or changes. */
+    public static final int MAX_KEYS = 16_384;
+
+    /** The values that a unit reads, and the size of its reply. */
+    public static final long MAX_READ_BYTES = 16L << 20;
+
+    /** The changes and messages of a unit, which must fit into one log entry together with its reply. */
+    public static final long MAX_CHANGED_BYTES = 5L << 19;
+
+    /** What each change or message counts in addition to its bytes. */
+    public static final int CHANGE_BYTES = 96;
+
+    /** Why a read of too many values is rejected. */
+    public static final String READS_TOO_MUCH =
+            "the values have together more than " + MAX_READ_BYTES + " bytes: read fewer at a time";
+
+    private long work;
+    private @Nullable String exceeded;
+
+    /** Counts a script's work; returns whether it may continue. */
+    public boolean charge(long units) {
+        work += Math.min(units, MAX_WORK + 1);
+        if (work > MAX_WORK) {
+            exceed("the script exceeded its budget of " + MAX_WORK + " steps");
+        }
+        return exceeded == null;
+    }
+
+    /** Stops the unit. The first reason is reported. */
+    public void exceed(String reason) {
+        if (exceeded == null) {
+            exceeded = reason;
+        }
+    }
+
+    public boolean isExceeded() {
+        return exceeded != null;
+    }
+
+    public long work() {
+        return work;
+    }
+
+    /** The reply of a unit that was stopped. */
+    public Reply.Failure failure() {
+        return new Reply.Failure("ERR " + exceeded + "; nothing was changed");
+    }
+}

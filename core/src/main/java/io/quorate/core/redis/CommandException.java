@@ -1,0 +1,12 @@
+package io.quorate.core.redis;
+
+/** Rejects a command during validation. The message is the error reply. */
+public final class CommandException extends Exception {
+    public CommandException(String message) {
+        super(message, null, false, false);
+    }
+
+    public Reply.Failure reply() {
+        return new Reply.Failure(String.valueOf(getMessage()));
+    }
+}

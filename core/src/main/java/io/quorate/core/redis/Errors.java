@@ -1,0 +1,108 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.api.ScanOutcome;
+import io.quorate.core.access.Denial;
+import java.util.Locale;
+
+/** Error replies, using Redis's wording where it has an equivalent. */
+public final class Errors {
+    static final String SYNTAX = "ERR syntax error";
+    public static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
+    public static final String NOT_A_FLOAT = "ERR value is not a valid float";
+    public static final String WOULD_OVERFLOW = "ERR increment or decrement would overflow";
+    public static final String OFFSET_RANGE = "ERR offset is out of range";
+    public static final String TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
+    public static final String CROSS_SLOT =
+            "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1";
+    public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
+    static final String DEADLINE = "TRYAGAIN the read was not answered in time";
+    public static final String CONTENDED =
+            "TRYAGAIN the keys were changed by others at every attempt; nothing was written";
+
+    public static final Reply.Failure NO_SCRIPT = failure("NOSCRIPT No matching script. Please use EVAL.");
+
+    /** How much of a client's input an error quotes. */
+    private static final int MAX_QUOTED = 128;
+
+    private Errors() {}
+
+    /** Clients probe for commands, and recognize only this wording. */
+    public static CommandException unknownCommand(Arguments command) {
+        StringBuilder arguments = new StringBuilder();
+        for (int index = 1; index < command.count() && arguments.length() < MAX_QUOTED; index++) {
+            String argument = abbreviate(command.at(index));
+            arguments.append(
+                    "'" + argument.substring(0, Math.min(argument.length(), MAX_QUOTED - arguments.length())) + "' ");
+        }
+        return new CommandException(
+                "ERR unknown command '" + abbreviate(command.at(0)) + "', with args beginning with: " + arguments);
+    }
+
+    /** Rejects what needs a newer feature level than the cluster has. */
+    public static CommandException awaitsUpgrade(String what) {
+        return new CommandException("TRYAGAIN " + what
+                + " is available once every node has been upgraded to 0.3.0; 'quorate status' shows which are not");
+    }
+
+    public static Reply.Failure failure(String text) {
+        return new Reply.Failure(text);
+    }
+
+    public static CommandException syntax() {
+        return new CommandException(SYNTAX);
+    }
+
+    public static CommandException notAnInteger() {
+        return new CommandException(NOT_AN_INTEGER);
+    }
+
+    public static CommandException arity(String name) {
+        return new CommandException(
+                "ERR wrong number of arguments for '" + name.toLowerCase(Locale.ROOT) + "' command");
+    }
+
+    public static CommandException notAllowed(String name) {
+        return new CommandException(
+                "NOPERM this user has no permissions to run the '" + name.toLowerCase(Locale.ROOT) + "' command");
+    }
+
+    public static CommandException expireTime(String name) {
+        return new CommandException("ERR invalid expire time in '" + name.toLowerCase(Locale.ROOT) + "' command");
+    }
+
+    public static CommandException subcommand(String name, Bytes given) {
+        return new CommandException("ERR unknown subcommand '" + abbreviate(given)
+                + "'. Quorate does not support this of " + name + "; docs/redis.md has what it does.");
+    }
+
+    /** Truncates an argument for quoting in an error, and hex-encodes it if it is not printable. */
+    public static String abbreviate(Bytes given) {
+        String text = given.toString();
+        return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) : text;
+    }
+
+    public static Reply.Failure of(Problem problem, String detail) {
+        return failure(problem.redisError() + " " + detail);
+    }
+
+    public static Reply.Failure of(Denial rejection) {
+        return of(rejection.problem(), rejection.detail());
+    }
+
+    /** A timed-out read has no side effects, so it is reported as retryable instead of unknown. */
+    public static Reply.Failure ofRead(Problem problem, String detail) {
+        return problem == Problem.DEADLINE ? failure(DEADLINE) : of(problem, detail);
+    }
+
+    public static Reply.Failure of(ScanOutcome.NotServed failure) {
+        return ofRead(failure.problem(), failure.detail());
+    }
+
+    public static Reply.Failure of(Outcome.Unknown unknown) {
+        return failure(Problem.DEADLINE.redisError() + " the write may or may not have been applied"
+                + (unknown.forgotten() ? ", and nobody will tell" : ""));
+    }
+}

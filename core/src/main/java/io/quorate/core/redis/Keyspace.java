@@ -1,0 +1,249 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.log.Publication;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One database as a {@link Unit} sees it: the keys of a partition, overlaid with the unit's own changes. Keys are read
+ * on first use, so a command that only overwrites a key never reads it. Nothing takes effect until the caller commits the
+ * {@link #cells} and {@link #publications}.
+ *
+ * <p>Commands use their client's keys, without the prefix of the database, and Unix times.
+ */
+public final class Keyspace {
+
+    /** What the units of a request have in common. */
+    public record Context(
+            int database, long nowMillis, int maxValueBytes, KeyspaceEvents events, RedisEnvironment environment) {}
+
+    /** A key that the unit has used. */
+    public static final class Cell {
+        private final Bytes storedKey;
+        private boolean isRead;
+        private Optional<Record> before = Optional.empty();
+        private boolean isChanged;
+        private @Nullable Value value;
+        private Lifetime lifetime = new Lifetime.Keep();
+
+        private Cell(Bytes storedKey) {
+            this.storedKey = storedKey;
+        }
+
+        public Bytes storedKey() {
+            return storedKey;
+        }
+
+        /** Whether the unit depends on the record that the key had before. */
+        public boolean isRead() {
+            return isRead;
+        }
+
+        /** Whether the key must be written. A key that was created and deleted again need not. */
+        public boolean isChanged() {
+            return isChanged && (value != null || !isRead || before.isPresent());
+        }
+
+        /** Returns the write that commits a changed key. */
+        public Command write(Condition condition) {
+            return value == null
+                    ? new Command.Delete(storedKey, condition)
+                    : new Command.Put(storedKey, value, condition, lifetime);
+        }
+
+        private long changedBytes() {
+            return isChanged
+                    ? Budget.CHANGE_BYTES
+                            + storedKey.length()
+                            + (value == null
+                                    ? 0L
+                                    : value.bytes().length()
+                                            + value.contentType().length())
+                    : 0;
+        }
+    }
+
+    private final Context context;
+    private final Function<Bytes, Optional<Record>> source;
+    private final Budget budget = new Budget();
+    private final Map<Bytes, Cell> cells = new LinkedHashMap<>();
+    private final List<Publication> publications = new ArrayList<>();
+    private long readBytes;
+    private long changedBytes;
+    private long touchedBytes;
+
+    /** @param source returns the unexpired record of a stored key, with its expiry as a Unix time */
+    public Keyspace(Context context, Function<Bytes, Optional<Record>> source) {
+        this.context = context;
+        this.source = source;
+    }
+
+    public Context context() {
+        return context;
+    }
+
+    public Budget budget() {
+        return budget;
+    }
+
+    public long nowMillis() {
+        return context.nowMillis();
+    }
+
+    public Optional<Value> value(Bytes key) {
+        Value value = current(key).value;
+        touchedBytes += value == null ? 0 : value.bytes().length();
+        return Optional.ofNullable(value);
+    }
+
+    public boolean exists(Bytes key) {
+        return current(key).value != null;
+    }
+
+    /** Returns the key's expiry time, or {@link Record#NEVER}. */
+    public long expiresMillis(Bytes key) {
+        Cell cell = current(key);
+        return cell.lifetime.expiresMillis(nowMillis(), cell.before);
+    }
+
+    /** Returns the revision that a stored key had before this unit, or {@link Revision#NONE}. */
+    public Revision revision(Bytes storedKey) {
+        return read(cell(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
+    }
+
+    /** Sets a value. An expiry time that has passed deletes the key. */
+    public void put(Bytes key, Value value, Lifetime lifetime) {
+        if (lifetime instanceof Lifetime.Until(long unixMillis) && unixMillis <= nowMillis()) {
+            delete(key);
+            return;
+        }
+        if (context.events().has(KeyspaceEvents.NEW) && !exists(key)) {
+            announce(KeyspaceEvents.NEW, "new", key);
+        }
+        markDatabase();
+        if (lifetime instanceof Lifetime.Keep) {
+            Cell cell = current(key);
+            change(cell, value, cell.value == null ? Lifetime.FOREVER : cell.lifetime);
+        } else {
+            change(cell(Databases.stored(context.database(), key)), value, lifetime);
+        }
+    }
+
+    /** Deletes a key; returns whether it existed. */
+    public boolean delete(Bytes key) {
+        Cell cell = current(key);
+        boolean existed = cell.value != null;
+        if (existed) {
+            change(cell, null, Lifetime.FOREVER);
+        }
+        return existed;
+    }
+
+    /** Publishes a message when the unit commits; returns the number of subscriptions that it will reach. */
+    public long publish(Bytes channel, Bytes message, boolean isShard) {
+        add(new Publication(channel, message, isShard, Optional.empty()));
+        return context.environment().subscribers(channel, isShard);
+    }
+
+    /** Publishes a keyspace notification, if its type is enabled. */
+    public void announce(char type, String event, Bytes key) {
+        context.events().messages(type, event, context.database(), key).forEach(this::add);
+    }
+
+    private void add(Publication publication) {
+        publications.add(publication);
+        countChange(Budget.CHANGE_BYTES + (long) publication.bytes());
+    }
+
+    /** The keys that the unit has used, in the order of first use. */
+    public Collection<Cell> cells() {
+        return cells.values();
+    }
+
+    /** Whether the unit does more than delete keys and publish messages. */
+    public boolean storesValues() {
+        return cells.values().stream().anyMatch(cell -> cell.isChanged && cell.value != null);
+    }
+
+    public List<Publication> publications() {
+        return publications;
+    }
+
+    /** An upper bound of what the changes and messages add to a log entry. */
+    public long changedBytes() {
+        return changedBytes;
+    }
+
+    /** The size of all values that commands have looked at or written, counted each time. */
+    public long touchedBytes() {
+        return touchedBytes;
+    }
+
+    private void markDatabase() {
+        if (context.database() > 0) {
+            Cell marker = read(cell(Databases.prefix(context.database())));
+            if (marker.value == null) {
+                change(marker, Databases.MARKER, Lifetime.FOREVER);
+            }
+        }
+    }
+
+    private Cell current(Bytes key) {
+        Cell cell = cell(Databases.stored(context.database(), key));
+        return cell.isChanged ? cell : read(cell);
+    }
+
+    private Cell cell(Bytes storedKey) {
+        Cell cell = cells.computeIfAbsent(storedKey, Cell::new);
+        if (cells.size() > Budget.MAX_KEYS) {
+            budget.exceed("a command, transaction or script can use at most " + Budget.MAX_KEYS + " keys");
+        }
+        return cell;
+    }
+
+    private Cell read(Cell cell) {
+        if (cell.isRead || budget.isExceeded()) {
+            return cell;
+        }
+        cell.isRead = true;
+        cell.before = source.apply(cell.storedKey);
+        if (cell.before.isPresent()) {
+            Value stored = cell.before.get().value();
+            cell.value = cell.isChanged ? cell.value : stored;
+            readBytes += stored.bytes().length();
+            if (readBytes > Budget.MAX_READ_BYTES) {
+                budget.exceed(Budget.READS_TOO_MUCH);
+            }
+        }
+        return cell;
+    }
+
+    private void change(Cell cell, @Nullable Value value, Lifetime lifetime) {
+        long before = cell.changedBytes();
+        cell.isChanged = true;
+        cell.value = value;
+        cell.lifetime = lifetime;
+        touchedBytes += cell.changedBytes();
+        countChange(cell.changedBytes() - before);
+    }
+
+    private void countChange(long bytes) {
+        changedBytes += bytes;
+        if (changedBytes > Budget.MAX_CHANGED_BYTES) {
+            budget.exceed("a command, transaction or script can write at most " + Budget.MAX_CHANGED_BYTES + " bytes");
+        }
+    }
+}

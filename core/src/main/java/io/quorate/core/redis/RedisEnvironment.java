@@ -1,0 +1,43 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.log.Space;
+import java.util.Optional;
+
+/** What a leader needs from its worker to run Redis commands. Every method returns at once, on the event loop. */
+public interface RedisEnvironment {
+
+    /** Allows everything, and has no scripts, no subscribers and no fast path to the store. */
+    RedisEnvironment NONE = new RedisEnvironment() {};
+
+    /** The result of {@link #readNow}. */
+    record Stored(Optional<Record> record) {}
+
+    /** Returns a compiled script; empty if it is not cached and has no source, or does not compile. */
+    default Optional<ScriptEngine.Program> program(RunRequest.Script script) {
+        return Optional.empty();
+    }
+
+    /** @param user empty for an anonymous client */
+    default Permissions permissions(String user) {
+        return Permissions.ALL;
+    }
+
+    /** Audits a command that the user's roles do not allow. */
+    default void denied(String user, String command) {}
+
+    /** Returns how many subscriptions in the cluster a message on the channel reaches, as far as this worker knows. */
+    default long subscribers(Bytes channel, boolean isShard) {
+        return 0;
+    }
+
+    /**
+     * Reads a record from the store; empty if that would take too long or the record is damaged, so that it must be
+     * loaded asynchronously. The key is in no memtable, so a running flush cannot change it.
+     */
+    default Optional<Stored> readNow(int partition, Space space, Bytes key) {
+        return Optional.empty();
+    }
+}

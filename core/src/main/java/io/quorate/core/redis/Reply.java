@@ -1,0 +1,111 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+import java.util.Map;
+
+/** A RESP reply. Its encoding depends on the protocol version. */
+public sealed interface Reply {
+
+    /** The maximum nesting of arrays, sets and maps. */
+    int MAX_DEPTH = 128;
+
+    /** An upper bound of the bytes that the type and length of a reply take. */
+    int HEADER_BYTES = 12;
+
+    Reply OK = new Simple("OK");
+    Reply QUEUED = new Simple("QUEUED");
+    Reply NULL = new Null();
+    Reply ONE = new Int(1);
+    Reply ZERO = new Int(0);
+
+    /** A simple string. */
+    record Simple(String text) implements Reply {}
+
+    /** An error: usually an upper-case prefix, then a message. */
+    record Failure(String text) implements Reply {}
+
+    record Int(long number) implements Reply {}
+
+    record Bulk(Bytes bytes) implements Reply {}
+
+    /** Human-readable text; a bulk string in RESP2. */
+    record Verbatim(String text) implements Reply {}
+
+    record Null() implements Reply {}
+
+    record NullArray() implements Reply {}
+
+    /** A Boolean; 1 or 0 in RESP2. */
+    record Bool(boolean value) implements Reply {}
+
+    /** A floating-point number as Redis prints it; a bulk string in RESP2. */
+    record Real(String text) implements Reply {}
+
+    /** An integer of any size; a bulk string in RESP2. */
+    record BigNumber(String digits) implements Reply {}
+
+    record Array(List<Reply> items) implements Reply {
+        public Array {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** A set; an array in RESP2. */
+    record Members(List<Reply> items) implements Reply {
+        public Members {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** An out-of-band message; an array in RESP2. */
+    record Push(List<Reply> items) implements Reply {
+        public Push {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** A map; a flat array in RESP2. */
+    record Pairs(List<Map.Entry<Reply, Reply>> items) implements Reply {
+        public Pairs {
+            items = List.copyOf(items);
+        }
+    }
+
+    static Reply bulk(String text) {
+        return new Bulk(Bytes.utf8(text));
+    }
+
+    static Reply flag(boolean yes) {
+        return yes ? ONE : ZERO;
+    }
+
+    /** Returns an upper bound of the encoded size. A character takes at most three bytes. */
+    static long size(Reply reply) {
+        return HEADER_BYTES
+                + switch (reply) {
+                    case Bulk(Bytes bytes) -> bytes.length();
+                    case Simple(String text) -> 3L * text.length();
+                    case Failure(String text) -> 3L * text.length();
+                    case Verbatim(String text) -> 3L * text.length();
+                    case Real(String text) -> 3L * text.length();
+                    case BigNumber(String digits) -> 3L * digits.length();
+                    case Int _, Null _, NullArray _, Bool _ -> 0L;
+                    case Array(List<Reply> items) -> size(items);
+                    case Members(List<Reply> items) -> size(items);
+                    case Push(List<Reply> items) -> size(items);
+                    case Pairs(var items) ->
+                        items.stream()
+                                .mapToLong(pair -> size(pair.getKey()) + size(pair.getValue()))
+                                .sum();
+                };
+    }
+
+    static long size(List<Reply> replies) {
+        long sum = 0;
+        for (Reply each : replies) {
+            sum += size(each);
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,77 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.log.Publication;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Consecutive commands of one Redis connection for one partition. The leader runs them in order, and may stop after any
+ * of them; the gateway then sends the others again in a new request.
+ *
+ * @param partitions the number of partitions, by which the leader checks the keys that a script does not declare
+ * @param maxValueBytes the gateway's MAX_VALUE_BYTES
+ * @param writes whether a unit may change a key or publish a message
+ * @param scripts the scripts that the units call
+ * @param after the log entry with the connection's previous message, if it has published one
+ * @param attempt set by the gateway if the request {@code writes}
+ */
+public record RunRequest(
+        int partition,
+        int partitions,
+        int database,
+        int maxValueBytes,
+        boolean writes,
+        List<Unit> units,
+        List<Script> scripts,
+        Optional<Publication.Predecessor> after,
+        Optional<Attempt> attempt) {
+
+    public static final int MAX_UNITS = 1_024;
+
+    /**
+     * A script that a request calls.
+     *
+     * @param sha1 40 hexadecimal digits in lower case
+     * @param source omitted between workers unless the leader has reported the script as missing
+     */
+    public record Script(Bytes sha1, Optional<Bytes> source) {}
+
+    /**
+     * Identifies a request, so that it is applied at most once. Like a session slot of NFSv4.1 (RFC 8881, 2.10.6), a slot
+     * carries one request at a time, and the partition stores only the replies to its latest one.
+     *
+     * @param gateway identifies one incarnation of a worker
+     * @param sequence increases with each request in the slot
+     * @param isRetry whether another attempt of this request may have reached a leader
+     */
+    public record Attempt(long gateway, int slot, long sequence, boolean isRetry) {
+
+        public Attempt retry() {
+            return new Attempt(gateway, slot, sequence, true);
+        }
+    }
+
+    /** Returns the request as a gateway sends it to a leader. */
+    public RunRequest sentAs(Optional<Attempt> current, boolean withSources) {
+        List<Script> sent = withSources || scripts.isEmpty()
+                ? scripts
+                : scripts.stream()
+                        .map(script -> new Script(script.sha1(), Optional.empty()))
+                        .toList();
+        return new RunRequest(partition, partitions, database, maxValueBytes, writes, units, sent, after, current);
+    }
+
+    public boolean isRetry() {
+        return attempt.isPresent() && attempt.get().isRetry();
+    }
+
+    /** The size of the arguments. */
+    public long bytes() {
+        long sum = 0;
+        for (Unit unit : units) {
+            sum += unit.bytes();
+        }
+        return sum;
+    }
+}

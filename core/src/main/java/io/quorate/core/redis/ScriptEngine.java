@@ -1,0 +1,52 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/** Compiles, caches and runs Lua scripts. It is deterministic and does no I/O. Not thread-safe. */
+public interface ScriptEngine {
+
+    /** A compiled script. It stays usable after the cache has evicted it. */
+    interface Program {
+
+        /** The SHA-1 of the source, as 40 hexadecimal digits in lower case. */
+        Bytes sha1();
+
+        Bytes source();
+
+        /**
+         * Runs the script, and returns its reply or error. It returns promptly, with any reply, once the host's budget is
+         * exceeded. It never throws because of what a script does.
+         */
+        Reply run(List<Bytes> keys, List<Bytes> arguments, Host host);
+    }
+
+    /** What a running script can reach. */
+    interface Host {
+
+        /**
+         * Runs a command for {@code redis.call} or {@code redis.pcall}; an error is a {@link Reply.Failure}.
+         *
+         * @param words at least one
+         */
+        Reply call(List<Bytes> words);
+
+        /** Whether the command exists and the user may run it, for {@code redis.acl_check_cmd}; empty if it is unknown. */
+        Optional<Boolean> isAllowed(List<Bytes> words);
+
+        /** Rejects all further write commands, for a script with the flag {@code no-writes}. */
+        void forbidWrites();
+
+        Budget budget();
+    }
+
+    /** Compiles a script unless it is cached, and caches it. */
+    Program load(Bytes source) throws CommandException;
+
+    /** Returns a cached script. */
+    Optional<Program> find(Bytes sha1);
+
+    /** Empties the cache. */
+    void flush();
+}

@@ -1,0 +1,36 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What runs atomically and has one reply: a command, which may be a script, or a transaction.
+ *
+ * @param commands exactly one, unless this is a transaction. A script is always called by its SHA-1
+ * @param watched the revisions that a transaction requires, by stored key
+ */
+public record Unit(List<Arguments> commands, boolean isTransaction, Map<Bytes, Revision> watched) {
+
+    /** The maximum number of commands in a transaction. */
+    public static final int MAX_COMMANDS = 16_384;
+
+    /** Takes the place of a unit that must not run after all. */
+    public static final Unit EMPTY = new Unit(List.of(), true, Map.of());
+
+    public static Unit of(Arguments command) {
+        return new Unit(List.of(command), false, Map.of());
+    }
+
+    /** The size of the arguments. */
+    public long bytes() {
+        long sum = 0;
+        for (Arguments command : commands) {
+            for (Bytes word : command.words()) {
+                sum += word.length() + Integer.BYTES;
+            }
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,118 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One row of a command table.
+ *
+ * @param name in upper case
+ * @param arity the number of arguments, including the name; a negative number is a minimum
+ * @param flags as reported by COMMAND
+ * @param firstKey the index of the first key, or 0 if there is none
+ * @param lastKey the index of the last key; negative to count from the end
+ * @param step the distance between keys
+ * @param summary the text for COMMAND DOCS
+ */
+public record CommandSpec<H>(
+        String name,
+        int arity,
+        CommandFamily family,
+        List<String> flags,
+        int firstKey,
+        int lastKey,
+        int step,
+        String summary,
+        H handler) {
+
+    public static final String READONLY = "readonly";
+
+    /** The command may change its keys, and requires write permission for them. */
+    public static final String WRITE = "write";
+
+    /** The command may add to the log although it does not change the keys that it declares. */
+    public static final String MAY_REPLICATE = "may_replicate";
+
+    /** Scripts cannot call the command. */
+    public static final String NO_SCRIPT = "noscript";
+
+    /** The second argument is the number of keys, which follow it. */
+    public static final String MOVABLE_KEYS = "movablekeys";
+
+    public CommandSpec<H> withKeys(int first, int last, int distance) {
+        return new CommandSpec<>(name, arity, family, flags, first, last, distance, summary, handler);
+    }
+
+    public CommandSpec<H> withFlags(String... others) {
+        return new CommandSpec<>(name, arity, family, List.of(others), firstKey, lastKey, step, summary, handler);
+    }
+
+    public <T> CommandSpec<T> withHandler(T other) {
+        return new CommandSpec<>(name, arity, family, flags, firstKey, lastKey, step, summary, other);
+    }
+
+    public boolean acceptsArity(int words) {
+        return arity >= 0 ? words == arity : words >= -arity;
+    }
+
+    /** Whether the command may change a key or publish a message. */
+    public boolean mayWrite() {
+        return flags.contains(WRITE) || flags.contains(MAY_REPLICATE);
+    }
+
+    /** Returns the keys that the command declares; none if their number is invalid. */
+    public List<Bytes> keys(Arguments arguments) {
+        if (firstKey > 0 && firstKey == lastKey && firstKey < arguments.count()) {
+            return List.of(arguments.at(firstKey));
+        }
+        if (flags.contains(MOVABLE_KEYS)) {
+            long count = Arguments.number(arguments.at(2)).orElse(0L);
+            return count < 0 || count > arguments.count() - 3
+                    ? List.of()
+                    : arguments.from(3).subList(0, (int) count);
+        }
+        List<Bytes> keys = new ArrayList<>();
+        int last = lastKey < 0 ? arguments.count() + lastKey : lastKey;
+        for (int index = firstKey; firstKey > 0 && index <= last && index < arguments.count(); index += step) {
+            keys.add(arguments.at(index));
+        }
+        return keys;
+    }
+
+    /**
+     * Whether the permissions cover the command's keys, or its channel. As in Redis, a write command requires write
+     * permission even if it ends up changing nothing.
+     */
+    public boolean isAllowed(Arguments arguments, int database, Permissions permissions) {
+        if (family == CommandFamily.PUBSUB && flags.contains(MAY_REPLICATE)) {
+            return permissions.canWrite(arguments.at(1));
+        }
+        boolean writes = flags.contains(WRITE);
+        for (Bytes key : keys(arguments)) {
+            Bytes stored = Databases.stored(database, key);
+            if (!(writes ? permissions.canWrite(stored) : permissions.canRead(stored))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Rejects keys that cannot be stored. The prefix of the database counts toward the length. */
+    public void checkKeys(Arguments arguments, int database) throws CommandException {
+        int max = Limits.MAX_KEY_BYTES - Databases.prefix(database).length();
+        for (Bytes key : keys(arguments)) {
+            if (key.isEmpty()) {
+                throw new CommandException("ERR a key has at least one byte here");
+            }
+            if (key.length() > max) {
+                throw new CommandException("ERR the key is longer than " + max + " bytes");
+            }
+        }
+    }
+}

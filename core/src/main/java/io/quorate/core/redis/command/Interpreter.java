@@ -1,0 +1,178 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.Unit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Runs one {@link Unit} on a {@link Keyspace}. Direct calls, the commands of a transaction and those of a script all
+ * reach their implementation through {@link #execute}.
+ *
+ * <p>As in Redis, an error does not undo the earlier changes of a transaction or script. An exceeded {@link Budget} does:
+ * the caller must then discard the keyspace.
+ */
+public final class Interpreter {
+
+    /** The work that a script is charged for a command, in addition to the bytes that the command touches. */
+    private static final int CALL_WORK = 40;
+
+    private static final int BYTES_PER_WORK = 32;
+
+    /**
+     * What a request may reach.
+     *
+     * @param user empty for an anonymous client
+     * @param programs the request's scripts, by SHA-1
+     * @param isInPartition whether a stored key belongs to the partition
+     */
+    public record Scope(
+            String user,
+            Permissions permissions,
+            Map<Bytes, ScriptEngine.Program> programs,
+            Predicate<Bytes> isInPartition) {}
+
+    private final Keyspace keyspace;
+    private final Scope scope;
+    private final int database;
+
+    public Interpreter(Keyspace keyspace, Scope scope) {
+        this.keyspace = keyspace;
+        this.scope = scope;
+        this.database = keyspace.context().database();
+    }
+
+    public Reply run(Unit unit) {
+        Reply reply = unit.isTransaction()
+                ? transaction(unit)
+                : direct(unit.commands().getFirst());
+        if (Reply.size(reply) > Budget.MAX_READ_BYTES + (long) Budget.MAX_KEYS * Reply.HEADER_BYTES) {
+            keyspace.budget().exceed("the reply has more than " + Budget.MAX_READ_BYTES + " bytes");
+        }
+        return keyspace.budget().isExceeded() ? keyspace.budget().failure() : reply;
+    }
+
+    private Reply transaction(Unit unit) {
+        for (Map.Entry<Bytes, Revision> watched : unit.watched().entrySet()) {
+            if (!keyspace.revision(watched.getKey()).equals(watched.getValue())) {
+                return new Reply.NullArray();
+            }
+        }
+        List<Reply> replies = new ArrayList<>(unit.commands().size());
+        for (Arguments command : unit.commands()) {
+            if (keyspace.touchedBytes() > Budget.MAX_WORK * BYTES_PER_WORK) {
+                keyspace.budget()
+                        .exceed("the commands of a transaction can process at most " + Budget.MAX_WORK * BYTES_PER_WORK
+                                + " bytes");
+            }
+            if (keyspace.budget().isExceeded()) {
+                break;
+            }
+            replies.add(direct(command));
+        }
+        return new Reply.Array(replies);
+    }
+
+    /** The work that the unit has cost its worker. */
+    public long work() {
+        return CALL_WORK + Math.max(keyspace.budget().work(), keyspace.touchedBytes() / BYTES_PER_WORK);
+    }
+
+    private Reply direct(Arguments command) {
+        return LeaderCommands.find(command)
+                .filter(spec -> spec.acceptsArity(command.count()))
+                .map(spec -> execute(spec, command))
+                .orElseGet(() -> Errors.unknownCommand(command).reply());
+    }
+
+    private Reply execute(CommandSpec<LeaderCommand> spec, Arguments command) {
+        try {
+            if (!spec.isAllowed(command, database, scope.permissions())) {
+                keyspace.context().environment().denied(scope.user(), spec.name());
+                throw Errors.notAllowed(spec.name());
+            }
+            spec.checkKeys(command, database);
+            ScriptEngine.Program program =
+                    spec.family() == CommandFamily.SCRIPT ? scope.programs().get(command.at(1)) : null;
+            if (program == null) {
+                return spec.handler().run(command, keyspace);
+            }
+            int firstArgument = 3 + ScriptCalls.keyCount(command);
+            return program.run(
+                    command.words().subList(3, firstArgument),
+                    command.from(firstArgument),
+                    new ScriptHost(spec.mayWrite()));
+        } catch (CommandException rejected) {
+            return rejected.reply();
+        }
+    }
+
+    /** Checks a script's commands, which no gateway has seen. */
+    private final class ScriptHost implements ScriptEngine.Host {
+
+        private boolean mayWrite;
+
+        ScriptHost(boolean mayWrite) {
+            this.mayWrite = mayWrite;
+        }
+
+        @Override
+        public Reply call(List<Bytes> words) {
+            Arguments command = new Arguments(words);
+            long touchedBefore = keyspace.touchedBytes();
+            Reply reply = LeaderCommands.find(command)
+                    .map(spec -> rejection(spec, command)
+                            .<Reply>map(Errors::failure)
+                            .orElseGet(() -> execute(spec, command)))
+                    .orElseGet(() -> Errors.failure("ERR Unknown Redis command called from script"));
+            long bytes =
+                    keyspace.touchedBytes() - touchedBefore + Unit.of(command).bytes();
+            budget().charge((long) CALL_WORK * Math.ceilDiv(words.size(), 3) + bytes / BYTES_PER_WORK);
+            return reply;
+        }
+
+        private Optional<String> rejection(CommandSpec<LeaderCommand> spec, Arguments command) {
+            if (!spec.acceptsArity(command.count())) {
+                return Optional.of("ERR Wrong number of args calling Redis command from script");
+            }
+            if (spec.flags().contains(CommandSpec.NO_SCRIPT)) {
+                return Optional.of("ERR This Redis command is not allowed from script");
+            }
+            if (spec.mayWrite() && !mayWrite) {
+                return Optional.of("ERR Write commands are not allowed from read-only scripts.");
+            }
+            boolean isLocal = database > 0 || spec.keys(command).stream().allMatch(scope.isInPartition());
+            return isLocal ? Optional.empty() : Optional.of(Errors.CROSS_SLOT);
+        }
+
+        @Override
+        public Optional<Boolean> isAllowed(List<Bytes> words) {
+            Arguments command = new Arguments(words);
+            return LeaderCommands.find(command)
+                    .filter(spec -> spec.acceptsArity(command.count()))
+                    .map(spec -> spec.isAllowed(command, database, scope.permissions()));
+        }
+
+        @Override
+        public void forbidWrites() {
+            mayWrite = false;
+        }
+
+        @Override
+        public Budget budget() {
+            return keyspace.budget();
+        }
+    }
+}

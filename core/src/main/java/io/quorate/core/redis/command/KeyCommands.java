@@ -1,0 +1,75 @@
+package io.quorate.core.redis.command;
+
+import static io.quorate.core.redis.command.CommandFamily.KEY;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Commands on keys of any type. */
+final class KeyCommands {
+
+    private KeyCommands() {}
+
+    static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                KEY.writes("DEL", -2, "Deletes keys.", KeyCommands::delete).withKeys(1, -1, 1),
+                KEY.writes("UNLINK", -2, "Deletes keys.", KeyCommands::delete).withKeys(1, -1, 1),
+                KEY.reads("EXISTS", -2, "Counts the keys that exist.", KeyCommands::count)
+                        .withKeys(1, -1, 1),
+                KEY.reads("TOUCH", -2, "Counts the keys that exist.", KeyCommands::count)
+                        .withKeys(1, -1, 1),
+                KEY.reads("TYPE", 2, "Returns the type of a value.", KeyCommands::type),
+                CommandFamily.TRANSACTION
+                        .reads(
+                                "WATCH",
+                                -2,
+                                "Aborts the next transaction if one of the keys changes.",
+                                KeyCommands::revisions)
+                        .withKeys(1, -1, 1)
+                        .withFlags(CommandSpec.NO_SCRIPT, "loading", "stale", "fast"));
+    }
+
+    private static Reply type(Arguments arguments, Keyspace keyspace) {
+        return new Reply.Simple(keyspace.exists(arguments.at(1)) ? "string" : "none");
+    }
+
+    private static Reply delete(Arguments arguments, Keyspace keyspace) {
+        long deleted = 0;
+        for (Bytes key : arguments.from(1)) {
+            deleted += delete(keyspace, key) ? 1 : 0;
+        }
+        return new Reply.Int(deleted);
+    }
+
+    /** Deletes a key and announces it; returns whether it existed. */
+    static boolean delete(Keyspace keyspace, Bytes key) {
+        boolean existed = keyspace.delete(key);
+        if (existed) {
+            keyspace.announce(KeyspaceEvents.GENERIC, "del", key);
+        }
+        return existed;
+    }
+
+    private static Reply count(Arguments arguments, Keyspace keyspace) {
+        return new Reply.Int(arguments.from(1).stream().filter(keyspace::exists).count());
+    }
+
+    /** The leader's part of WATCH: replies with the term and index of each key's revision, which the gateway keeps. */
+    private static Reply revisions(Arguments arguments, Keyspace keyspace) {
+        List<Reply> numbers = new ArrayList<>();
+        for (Bytes key : arguments.from(1)) {
+            Revision revision =
+                    keyspace.revision(Databases.stored(keyspace.context().database(), key));
+            numbers.add(new Reply.Int(revision.term()));
+            numbers.add(new Reply.Int(revision.index()));
+        }
+        return new Reply.Array(numbers);
+    }
+}

@@ -1,0 +1,52 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Limits;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Reply;
+import java.util.List;
+
+/** Commands without keys that a transaction or a script can contain. */
+public final class KeylessCommands {
+
+    private static final long MILLIS = 1_000;
+
+    private KeylessCommands() {}
+
+    static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                CommandFamily.CONNECTION.keyless(
+                        "PING", -1, "Returns PONG, or the given message.", KeylessCommands::ping),
+                CommandFamily.CONNECTION.keyless(
+                        "ECHO", 2, "Returns the given message.", (arguments, _) -> new Reply.Bulk(arguments.at(1))),
+                CommandFamily.SERVER.keyless(
+                        "TIME", 1, "Returns the time.", (_, keyspace) -> time(keyspace.nowMillis())),
+                publish("PUBLISH", false, "Publishes a message on a channel."),
+                publish("SPUBLISH", true, "Publishes a message on a shard channel."));
+    }
+
+    private static Reply ping(Arguments arguments, Keyspace keyspace) throws CommandException {
+        if (arguments.count() > 2) {
+            throw Errors.arity("ping");
+        }
+        return arguments.count() == 1 ? new Reply.Simple("PONG") : new Reply.Bulk(arguments.at(1));
+    }
+
+    private static Reply time(long millis) {
+        return new Reply.Array(List.of(
+                Reply.bulk(Long.toString(millis / MILLIS)), Reply.bulk(Long.toString(millis % MILLIS * MILLIS))));
+    }
+
+    private static CommandSpec<LeaderCommand> publish(String name, boolean isShard, String summary) {
+        LeaderCommand publish = (arguments, keyspace) -> {
+            if (arguments.at(1).length() > Limits.MAX_KEY_BYTES) {
+                throw new CommandException("ERR the channel name is longer than " + Limits.MAX_KEY_BYTES + " bytes");
+            }
+            return new Reply.Int(keyspace.publish(
+                    arguments.at(1), Values.parse(arguments.at(2), keyspace).bytes(), isShard));
+        };
+        return CommandFamily.PUBSUB.keyless(name, 3, summary, publish).withFlags("pubsub", CommandSpec.MAY_REPLICATE);
+    }
+}

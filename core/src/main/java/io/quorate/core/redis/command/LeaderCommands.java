@@ -1,0 +1,51 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Unit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The table of the commands that a leader runs. */
+public final class LeaderCommands {
+
+    private static final Map<String, CommandSpec<LeaderCommand>> BY_NAME = new LinkedHashMap<>();
+
+    static {
+        Stream.of(
+                        StringCommands.all(),
+                        SetCommands.all(),
+                        NumberCommands.all(),
+                        KeyCommands.all(),
+                        ExpiryCommands.all(),
+                        KeylessCommands.all(),
+                        ScriptCalls.all())
+                .flatMap(List::stream)
+                .forEach(spec -> BY_NAME.put(spec.name(), spec));
+    }
+
+    private LeaderCommands() {}
+
+    public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
+        return Optional.ofNullable(BY_NAME.get(command.word(0)));
+    }
+
+    public static List<CommandSpec<LeaderCommand>> all() {
+        return List.copyOf(BY_NAME.values());
+    }
+
+    /** Returns the stored keys that a unit watches or declares. */
+    public static List<Bytes> storedKeys(Unit unit, int database) {
+        List<Bytes> keys = new ArrayList<>(unit.watched().keySet());
+        for (Arguments command : unit.commands()) {
+            find(command)
+                    .ifPresent(spec -> spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key))));
+        }
+        return keys;
+    }
+}

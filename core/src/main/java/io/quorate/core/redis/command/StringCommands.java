@@ -1,0 +1,110 @@
+package io.quorate.core.redis.command;
+
+import static io.quorate.core.redis.command.CommandFamily.STRING;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Reply;
+import java.util.List;
+import java.util.Optional;
+
+/** Commands that read a value or change part of it. */
+final class StringCommands {
+
+    private StringCommands() {}
+
+    static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                STRING.reads(
+                        "GET",
+                        2,
+                        "Returns the value of a key.",
+                        (arguments, keyspace) -> Values.reply(keyspace, arguments.at(1))),
+                STRING.reads("MGET", -2, "Returns the values of keys.", StringCommands::getAll)
+                        .withKeys(1, -1, 1),
+                STRING.reads("STRLEN", 2, "Returns the length of a value.", StringCommands::length),
+                STRING.writes("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel),
+                STRING.writes("GETEX", -2, "Returns a value and changes its TTL.", StringCommands::getEx),
+                STRING.writes("APPEND", 3, "Appends to a value.", StringCommands::append),
+                STRING.reads("GETRANGE", 4, "Returns a substring of a value.", StringCommands::getRange),
+                STRING.writes(
+                        "SETRANGE", 4, "Overwrites part of a value, starting at an offset.", StringCommands::setRange));
+    }
+
+    private static Reply getAll(Arguments arguments, Keyspace keyspace) {
+        return new Reply.Array(arguments.from(1).stream()
+                .map(key -> Values.reply(keyspace, key))
+                .toList());
+    }
+
+    private static Reply length(Arguments arguments, Keyspace keyspace) {
+        return new Reply.Int(Values.bytes(keyspace, arguments.at(1)).length());
+    }
+
+    private static Reply getDel(Arguments arguments, Keyspace keyspace) {
+        Reply before = Values.reply(keyspace, arguments.at(1));
+        KeyCommands.delete(keyspace, arguments.at(1));
+        return before;
+    }
+
+    /** As in Redis, the expiry time is validated only if the key exists. */
+    private static Reply getEx(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Bytes key = arguments.at(1);
+        boolean persists = arguments.count() == 3 && arguments.word(2).equals("PERSIST");
+        Optional<ExpiryOption.Form> form =
+                arguments.count() == 4 ? ExpiryOption.Form.named(arguments.word(2)) : Optional.empty();
+        if (arguments.count() > 2 && !persists && form.isEmpty()) {
+            throw Errors.syntax();
+        }
+        Reply value = Values.reply(keyspace, key);
+        if (persists) {
+            ExpiryCommands.persist(keyspace, key);
+        } else if (form.isPresent() && keyspace.exists(key)) {
+            ExpiryCommands.expire(keyspace, key, ExpiryOption.option(arguments, form.get(), 3, keyspace));
+        }
+        return value;
+    }
+
+    private static Reply append(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Bytes old = Values.bytes(keyspace, arguments.at(1));
+        return overwrite(keyspace, arguments.at(1), old.length(), arguments.at(2), "append");
+    }
+
+    /** Both indexes are inclusive; negative indexes count from the end. */
+    private static Reply getRange(Arguments arguments, Keyspace keyspace) throws CommandException {
+        long first = arguments.integer(2);
+        long last = arguments.integer(3);
+        Bytes bytes = Values.bytes(keyspace, arguments.at(1));
+        int length = bytes.length();
+        long from = Math.max(0, first < 0 ? first + length : first);
+        long to = Math.min(length - 1L, Math.max(0, last < 0 ? last + length : last));
+        boolean isEmpty = from > to || (first < 0 && last < 0 && first > last);
+        return new Reply.Bulk(isEmpty ? Bytes.EMPTY : bytes.slice((int) from, (int) to + 1));
+    }
+
+    private static Reply setRange(Arguments arguments, Keyspace keyspace) throws CommandException {
+        long offset = arguments.integer(2);
+        if (offset < 0) {
+            throw new CommandException(Errors.OFFSET_RANGE);
+        }
+        return arguments.at(3).isEmpty()
+                ? length(arguments, keyspace)
+                : overwrite(keyspace, arguments.at(1), offset, arguments.at(3), "setrange");
+    }
+
+    private static Reply overwrite(Keyspace keyspace, Bytes key, long offset, Bytes part, String event)
+            throws CommandException {
+        if (offset > keyspace.context().maxValueBytes() - part.length()) {
+            throw new CommandException(Errors.TOO_LONG);
+        }
+        Bytes old = Values.bytes(keyspace, key);
+        byte[] joined = new byte[Math.max(old.length(), (int) offset + part.length())];
+        old.copyTo(joined, 0);
+        part.copyTo(joined, (int) offset);
+        Values.update(keyspace, key, Bytes.wrap(joined), event);
+        return new Reply.Int(joined.length);
+    }
+}

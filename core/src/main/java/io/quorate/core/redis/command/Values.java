@@ -1,0 +1,59 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Value;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+
+/** Converts between stored values and Redis arguments and replies. */
+public final class Values {
+
+    private Values() {}
+
+    static Value parse(Bytes bytes, Keyspace keyspace) throws CommandException {
+        checkLength(bytes, keyspace.context().maxValueBytes());
+        return Value.raw(bytes, Value.OCTET_STREAM);
+    }
+
+    /** Validates arguments that are keys, each followed by its value. */
+    public static void checkPairs(Arguments arguments, int maxValueBytes) throws CommandException {
+        if (arguments.count() % 2 == 0) {
+            throw Errors.arity(arguments.name());
+        }
+        for (int index = 2; index < arguments.count(); index += 2) {
+            checkLength(arguments.at(index), maxValueBytes);
+        }
+    }
+
+    private static void checkLength(Bytes value, int maxValueBytes) throws CommandException {
+        if (value.length() > maxValueBytes) {
+            throw new CommandException("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
+        }
+    }
+
+    /** Returns the bytes of a key's value; empty if the key does not exist. */
+    static Bytes bytes(Keyspace keyspace, Bytes key) {
+        return keyspace.value(key).map(Value::bytes).orElse(Bytes.EMPTY);
+    }
+
+    /** Replaces the bytes of a value, preserving its TTL, form and content type, and announces the event. */
+    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) {
+        Value updated = keyspace.value(key)
+                .map(value -> new Value(bytes, value.contentType(), value.form()))
+                .orElseGet(() -> Value.raw(bytes, Value.OCTET_STREAM));
+        keyspace.put(key, updated, new Lifetime.Keep());
+        keyspace.announce(KeyspaceEvents.STRING, event, key);
+    }
+
+    /** Returns a key's value as a bulk reply, or null if the key does not exist. */
+    static Reply reply(Keyspace keyspace, Bytes key) {
+        return keyspace.value(key)
+                .<Reply>map(found -> new Reply.Bulk(found.bytes()))
+                .orElse(Reply.NULL);
+    }
+}

@@ -1,0 +1,151 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.log.Space;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.replica.table.Lookup;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A partition as one Redis request reads it: the uncommitted tail, then the memtables, then the store.
+ *
+ * <p>A record that the store cannot supply at once is a <em>miss</em>, and reads as absent. The unit runs on, only to find
+ * its other misses. Its result is discarded, the misses are loaded together, and it runs again. Loaded records stay valid
+ * as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that load has completed.
+ */
+final class RunView {
+
+    private record StoreKey(Space space, Bytes key) {}
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private final Batch batch;
+    private final Map<StoreKey, Optional<Record>> stored = new LinkedHashMap<>();
+    private final Set<StoreKey> misses = new LinkedHashSet<>();
+    private long requiredIndex;
+    private int loading;
+    private long loadedBytes;
+    private boolean hasFailed;
+
+    RunView(Replica replica, WorkerContext context, Batch batch) {
+        this.replica = replica;
+        this.context = context;
+        this.batch = batch;
+    }
+
+    /** Returns a client key's record with wall-clock times; empty if it is missing or expired. */
+    Optional<Record> unexpired(Bytes key) {
+        Optional<Record> found = read(Space.KEYS, key);
+        if (found.isPresent() && found.get().expiredAt(batch.logTimeMillis())) {
+            if (!found.get().expiredAt(replica.table().logTimeMillis())) {
+                // Log time must reach the expiry before a client sees it, or a later leader could return the key again.
+                requiredIndex = batch.advanceTimeTo(found.get().expiresMillis());
+            }
+            return Optional.empty();
+        }
+        return found.map(batch.evaluation()::toWallTime);
+    }
+
+    /** Returns a record as stored, expired or not. */
+    Optional<Record> read(Space space, Bytes key) {
+        if (batch.isUncommitted(space, key)) {
+            requiredIndex = batch.lastAssignedIndex();
+        }
+        return switch (batch.lookup(space, key)) {
+            case Lookup.Found(Record record) -> Optional.of(record);
+            case Lookup.Absent _ -> Optional.empty();
+            case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key));
+        };
+    }
+
+    private Optional<Record> readStore(StoreKey at) {
+        Optional<Record> known = stored.get(at);
+        if (known != null) {
+            return known;
+        }
+        Optional<RedisEnvironment.Stored> now = context.redis.readNow(replica.partition, at.space(), at.key());
+        now.ifPresentOrElse(found -> stored.put(at, found.record()), () -> misses.add(at));
+        return now.flatMap(RedisEnvironment.Stored::record);
+    }
+
+    /** Adds a key that a later unit declares to the next load, unless it is at hand. */
+    void prefetch(Bytes key) {
+        StoreKey at = new StoreKey(Space.KEYS, key);
+        if (misses.size() < Budget.MAX_KEYS
+                && !stored.containsKey(at)
+                && batch.lookup(Space.KEYS, key) instanceof Lookup.NotInMemory) {
+            misses.add(at);
+        }
+    }
+
+    boolean hasMisses() {
+        return !misses.isEmpty();
+    }
+
+    /** The entry that must be committed before a client may see what was read. */
+    long requiredIndex() {
+        return requiredIndex;
+    }
+
+    /**
+     * Loads the misses, at most {@link Runs#MAX_LOADS} at a time and until they fill the budget of a unit.
+     *
+     * @param onFailed called instead if a record is unreadable or the replica is dropped
+     */
+    void load(Runnable onLoaded, Runnable onFailed) {
+        // These may have changed since they were loaded, and that change could now be flushed and evicted.
+        stored.replaceAll((at, record) -> switch (batch.lookup(at.space(), at.key())) {
+            case Lookup.Found(Record newer) -> Optional.of(newer);
+            case Lookup.Absent _ -> Optional.empty();
+            case Lookup.NotInMemory _ -> record;
+        });
+        Iterator<StoreKey> each = misses.iterator();
+        while (each.hasNext() && loading < Runs.MAX_LOADS) {
+            StoreKey at = each.next();
+            each.remove();
+            loading++;
+            replica.storeReads()
+                    .load(
+                            at.space(),
+                            at.key(),
+                            record -> {
+                                stored.put(at, record);
+                                loadedBytes += record.map(Record::bytes).orElse(0L);
+                                loadEnded(onLoaded, onFailed);
+                            },
+                            () -> {
+                                hasFailed = true;
+                                loadEnded(onLoaded, onFailed);
+                            });
+        }
+    }
+
+    private void loadEnded(Runnable onLoaded, Runnable onFailed) {
+        if (--loading > 0) {
+            return;
+        }
+        if (hasFailed) {
+            onFailed.run();
+        } else if (hasMisses() && loadedBytes <= Budget.MAX_READ_BYTES) {
+            load(onLoaded, onFailed);
+        } else {
+            misses.clear();
+            loadedBytes = 0;
+            onLoaded.run();
+        }
+    }
+
+    /** Forgets the loaded records, because the request waits without a load that keeps later changes in memory. */
+    void forget() {
+        stored.clear();
+    }
+}

@@ -1,0 +1,277 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.Interpreter;
+import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs Redis requests at the leader. As for {@link Writes}, commands are evaluated on top of the uncommitted tail, and the
+ * log holds their effects.
+ *
+ * <p>The {@link Interpreter} runs each unit on a {@link RunView}, and the {@link RunLog} appends its changes. Only the first
+ * unit of a request ever waits, for the store or for the {@link ScriptScheduler}. If a later one would have to, the request
+ * ends before it, and the gateway sends the remaining units again.
+ *
+ * <p>A request that is in the log is answered once it is committed. Any other is a read: it waits for the entries that it
+ * has seen, and for the lease.
+ */
+final class Runs {
+
+    /** The concurrent loads of one request. */
+    static final int MAX_LOADS = 64;
+
+    /** A request ends once its replies are this large. Those of a writing request may have to be logged. */
+    private static final long MAX_READ_REPLY_BYTES = 1 << 20;
+
+    private static final long MAX_WRITE_REPLY_BYTES = 256 << 10;
+
+    /** After this many rounds of loads other writes are held back, because they may keep changing what a script reads. */
+    private static final int CONCURRENT_ROUNDS = 2;
+
+    private static final class PendingRun {
+        final Origin origin;
+        final RunRequest request;
+        final long deadlineNanos;
+        final Interpreter.Scope scope;
+        final RunView view;
+        int rounds;
+
+        /** Whether an earlier round exceeded the budget, which the missing records may have caused. */
+        boolean hasExceeded;
+
+        PendingRun(Origin origin, RunRequest request, long deadlineNanos, Interpreter.Scope scope, RunView view) {
+            this.origin = origin;
+            this.request = request;
+            this.deadlineNanos = deadlineNanos;
+            this.scope = scope;
+            this.view = view;
+        }
+    }
+
+    private record Evaluated(PendingRun run, RunLog log, long index, long evaluatedNanos) {}
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private final LeaderTerm term;
+    private final Batch batch;
+    private final Lease lease;
+    private final WriteLimits limits;
+    private final Deque<Evaluated> uncommitted = new ArrayDeque<>();
+    private final List<PendingRun> held = new ArrayList<>();
+    private @Nullable PendingRun exclusive;
+    private @Nullable Partitioning partitioning;
+
+    Runs(Replica replica, WorkerContext context, LeaderTerm term, Batch batch, Lease lease, WriteLimits limits) {
+        this.replica = replica;
+        this.context = context;
+        this.term = term;
+        this.batch = batch;
+        this.lease = lease;
+        this.limits = limits;
+    }
+
+    void run(Origin origin, RunRequest request, long deadlineNanos) {
+        int waiting = lease.waiting() + uncommitted.size() + held.size() + context.scripts.waiting();
+        if (waiting + replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
+            reject(origin, Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition);
+            return;
+        }
+        Map<Bytes, ScriptEngine.Program> programs = new TreeMap<>();
+        for (RunRequest.Script script : request.scripts()) {
+            Optional<ScriptEngine.Program> program = context.redis.program(script);
+            if (program.isEmpty() && script.source().isEmpty()) {
+                respond(origin, new RunOutcome.ScriptMissing());
+                return;
+            }
+            program.ifPresent(compiled -> programs.put(script.sha1(), compiled));
+        }
+        if (!request.writes()) {
+            lease.renew();
+        }
+        var scope = new Interpreter.Scope(
+                origin.user(), context.redis.permissions(origin.user()), programs, key -> isHere(request, key));
+        start(new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch)));
+    }
+
+    private boolean isHere(RunRequest request, Bytes key) {
+        if (partitioning == null) {
+            partitioning = new Partitioning(request.partitions());
+        }
+        return partitioning.of(key) == replica.partition;
+    }
+
+    private void start(PendingRun run) {
+        Optional<Outcome.NotApplied> rejection = run.request.writes() || context.nanos() >= run.deadlineNanos
+                ? limits.backpressure(run.deadlineNanos, true)
+                : Optional.empty();
+        if (term.hasEnded()) {
+            notLeader(run);
+        } else if (rejection.isPresent()) {
+            reject(run.origin, rejection.get().problem(), rejection.get().detail());
+            release(run);
+        } else if (exclusive != null && exclusive != run && run.request.writes()) {
+            run.view.forget();
+            held.add(run);
+        } else if (exclusive != run && context.scripts.isBusy() && mayBeLong(run.request)) {
+            run.view.forget();
+            context.scripts.await(() -> start(run));
+        } else {
+            evaluate(run);
+        }
+    }
+
+    private static boolean mayBeLong(RunRequest request) {
+        return !request.scripts().isEmpty() || request.units().stream().anyMatch(Unit::isTransaction);
+    }
+
+    private void evaluate(PendingRun run) {
+        RunLog log = new RunLog(batch, context, run.request);
+        if (!log.replay(run.view)) {
+            reject(run.origin, Problem.SESSION_ENDED, "the gateway has abandoned this request");
+            release(run);
+            return;
+        }
+        // Without a whole chain of records it is unknown which units have run.
+        boolean isReplayed = !run.view.hasMisses();
+        long maxReplyBytes = run.request.writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
+        while (log.hasNext()
+                && !run.view.hasMisses()
+                && log.replyBytes() < maxReplyBytes
+                && (log.replies().isEmpty() || !context.scripts.isExhausted())
+                && !log.isFull()) {
+            evaluateNext(run, log);
+        }
+        if (!isReplayed || log.replies().isEmpty()) {
+            load(run);
+            return;
+        }
+        log.finish();
+        long index = Math.max(log.lastIndex(), run.view.requiredIndex());
+        Evaluated evaluated = new Evaluated(run, log, index, context.nanos());
+        if (index > replica.table().applied().index()) {
+            uncommitted.addLast(evaluated);
+        } else {
+            committed(evaluated);
+        }
+        release(run);
+    }
+
+    private void evaluateNext(PendingRun run, RunLog log) {
+        RunRequest request = run.request;
+        long nowMillis = batch.evaluation().wallMillis();
+        var shared = new Keyspace.Context(
+                request.database(), nowMillis, request.maxValueBytes(), KeyspaceEvents.NONE, context.redis);
+        Keyspace keyspace = new Keyspace(shared, run.view::unexpired);
+        Interpreter interpreter = new Interpreter(keyspace, run.scope);
+        Reply reply = interpreter.run(log.next());
+        context.scripts.charge(interpreter.work());
+        boolean isExceeded = keyspace.budget().isExceeded();
+        if (isExceeded && (run.hasExceeded || !run.view.hasMisses())) {
+            log.add(reply);
+        } else if (run.view.hasMisses()) {
+            run.hasExceeded |= isExceeded;
+        } else if (context.diskIsLow() && keyspace.storesValues()) {
+            log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
+        } else if (request.attempt().isPresent()) {
+            log.add(reply, keyspace, run.view);
+        } else {
+            log.add(reply);
+        }
+    }
+
+    private void load(PendingRun run) {
+        for (Unit unit : run.request.units().subList(1, run.request.units().size())) {
+            LeaderCommands.storedKeys(unit, run.request.database()).forEach(run.view::prefetch);
+        }
+        if (++run.rounds > CONCURRENT_ROUNDS && exclusive == null) {
+            exclusive = run;
+        }
+        run.view.load(() -> start(run), () -> notLeader(run));
+    }
+
+    private void notLeader(PendingRun run) {
+        replica.responder().notLeader(run.origin, replica.term());
+        release(run);
+    }
+
+    /** Resumes the writes that this request held back. */
+    private void release(PendingRun run) {
+        if (exclusive == run) {
+            exclusive = null;
+            List<PendingRun> resumed = List.copyOf(held);
+            held.clear();
+            resumed.forEach(this::start);
+        }
+    }
+
+    void respondToCommitted() {
+        long applied = replica.table().applied().index();
+        while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= applied) {
+            committed(uncommitted.removeFirst());
+        }
+    }
+
+    private void committed(Evaluated evaluated) {
+        PendingRun run = evaluated.run();
+        RunLog log = evaluated.log();
+        int acks = log.lastIndex() == 0
+                ? 0
+                : Math.max(term.configuration().writeQuorum(), term.acknowledgements(log.lastIndex()));
+        RunOutcome done = new RunOutcome.Done(log.replies(), acks, log.publishedIndex(), run.request.isRetry());
+        if (log.lastIndex() > 0) {
+            respond(run.origin, done);
+        } else {
+            lease.confirm(new Lease.Claim(
+                    run.origin,
+                    evaluated.evaluatedNanos(),
+                    run.deadlineNanos,
+                    () -> respond(run.origin, done),
+                    detail -> reject(run.origin, Problem.NO_QUORUM, detail)));
+        }
+    }
+
+    /** Sends the logged requests back to their gateways, which find out from the next leader what became of them. */
+    void stepDown() {
+        for (Evaluated each : uncommitted) {
+            if (each.log().lastIndex() > 0) {
+                respond(each.run().origin, new RunOutcome.Unknown());
+            } else {
+                replica.responder().notLeader(each.run().origin, replica.term());
+            }
+        }
+        uncommitted.clear();
+    }
+
+    private void reject(Origin origin, Problem problem, String detail) {
+        respond(origin, new RunOutcome.NotServed(problem, detail));
+    }
+
+    private void respond(Origin origin, RunOutcome outcome) {
+        replica.responder().respond(origin, new ClientReply.Ran(outcome));
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorate.core.replica.state;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.core.redis.Budget;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Shares a worker's event loop between Redis requests and everything else. A {@link Budget} bounds one script, but many
+ * clients can send one at the same time. Once an iteration has done its share of work, further requests wait in arrival
+ * order, so that heartbeats, leases and replication run in between.
+ */
+public final class ScriptScheduler {
+
+    /** The work after which an iteration starts no further script. */
+    private static final long WORK_PER_ITERATION = Budget.MAX_WORK / 4;
+
+    /** The pause after an iteration, for each {@link #WORK_PER_ITERATION} that it did. */
+    private static final long PAUSE_NANOS = 2 * Now.NANOS_PER_MILLI;
+
+    private final WorkerContext context;
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private long work;
+    private long resumeNanos = Long.MIN_VALUE;
+    private boolean isResuming;
+
+    ScriptScheduler(WorkerContext context) {
+        this.context = context;
+    }
+
+    public void charge(long units) {
+        work += units;
+    }
+
+    /** Whether this iteration has done its share. */
+    public boolean isExhausted() {
+        return work >= WORK_PER_ITERATION;
+    }
+
+    /** Whether a new request must {@link #await} its turn. */
+    public boolean isBusy() {
+        return !isResuming && (isExhausted() || !waiting.isEmpty() || context.nanos() < resumeNanos);
+    }
+
+    public void await(Runnable request) {
+        waiting.addLast(request);
+    }
+
+    public int waiting() {
+        return waiting.size();
+    }
+
+    public void tick() {
+        isResuming = true;
+        while (!waiting.isEmpty() && !isExhausted() && context.nanos() >= resumeNanos) {
+            waiting.removeFirst().run();
+        }
+        isResuming = false;
+    }
+
+    public void endIteration() {
+        if (isExhausted()) {
+            resumeNanos = context.nanos() + work / WORK_PER_ITERATION * PAUSE_NANOS;
+        }
+        work = 0;
+        if (!waiting.isEmpty()) {
+            context.wakeBy(Math.max(resumeNanos, context.nanos()));
+        }
+    }
+}

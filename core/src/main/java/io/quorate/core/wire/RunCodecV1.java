@@ -1,0 +1,270 @@
+package io.quorate.core.wire;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.core.log.Publication;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.SlotRecord;
+import io.quorate.core.redis.Unit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Encodes Redis requests, their outcomes and slot records, from feature level 4. This is on the hot path, so it is written
+ * by hand.
+ *
+ * <pre>
+ * request = partitions database maxValueBytes writes:flag count unit... count script... after? attempt?
+ * unit    = isTransaction:flag (command | count command... count (key revision)...)
+ * command = count bytes...
+ * script  = sha1:bytes source:bytes?
+ * after   = partition index
+ * attempt = gateway:fixed64 slot sequence isRetry:flag
+ * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
+ * slot    = version:u8 sequence isLast:flag count reply...
+ * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
+ * </pre>
+ *
+ * <p>An optional field is preceded by a flag. The type of a reply is its first byte in RESP3, or {@code 0} for a null
+ * array.
+ */
+public final class RunCodecV1 {
+
+    private static final int SLOT_VERSION = 1;
+    private static final int DONE = 1;
+    private static final int NOT_SERVED = 2;
+    private static final int UNKNOWN = 3;
+    private static final int SCRIPT_MISSING = 4;
+    private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
+
+    private RunCodecV1() {}
+
+    static void writeRequest(ByteWriter writer, RunRequest request) {
+        writer.nonNegative(request.partitions());
+        writer.nonNegative(request.database());
+        writer.nonNegative(request.maxValueBytes());
+        writer.flag(request.writes());
+        writer.list(request.units(), RunRequest.MAX_UNITS, RunCodecV1::writeUnit);
+        writer.list(request.scripts(), MAX, (_, script) -> {
+            writer.bytes(script.sha1(), MAX);
+            writer.flag(script.source().isPresent());
+            script.source().ifPresent(source -> writer.bytes(source, MAX));
+        });
+        writePredecessor(writer, request.after());
+        writer.flag(request.attempt().isPresent());
+        request.attempt().ifPresent(attempt -> {
+            writer.fixed64(attempt.gateway());
+            writer.nonNegative(attempt.slot());
+            writer.nonNegative(attempt.sequence());
+            writer.flag(attempt.isRetry());
+        });
+    }
+
+    /** The partition is part of the enclosing forwarded request. */
+    static RunRequest readRequest(ByteReader reader, int partition) {
+        int partitions = reader.nonNegativeInt();
+        int database = reader.nonNegativeInt();
+        int maxValueBytes = reader.nonNegativeInt();
+        boolean writes = reader.flag();
+        List<Unit> units = reader.list(RunRequest.MAX_UNITS, 1, RunCodecV1::readUnit);
+        if (!Partitioning.isValid(partitions) || database >= Databases.COUNT || units.isEmpty()) {
+            throw reader.malformed("invalid Redis request");
+        }
+        return new RunRequest(
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                writes,
+                units,
+                reader.list(
+                        MAX,
+                        1,
+                        _ -> new RunRequest.Script(
+                                reader.bytes(MAX), reader.flag() ? Optional.of(reader.bytes(MAX)) : Optional.empty())),
+                readPredecessor(reader),
+                reader.flag()
+                        ? Optional.of(new RunRequest.Attempt(
+                                reader.fixed64(), reader.nonNegativeInt(), reader.nonNegative(), reader.flag()))
+                        : Optional.empty());
+    }
+
+    private static void writeUnit(ByteWriter writer, Unit unit) {
+        writer.flag(unit.isTransaction());
+        if (!unit.isTransaction()) {
+            writeCommand(writer, unit.commands().getFirst());
+            return;
+        }
+        writer.list(unit.commands(), Unit.MAX_COMMANDS, RunCodecV1::writeCommand);
+        writer.list(unit.watched().entrySet(), Budget.MAX_KEYS, (_, watched) -> {
+            KeyCodecV1.write(writer, watched.getKey());
+            OutcomeCodecV1.writeRevision(writer, watched.getValue());
+        });
+    }
+
+    private static Unit readUnit(ByteReader reader) {
+        if (!reader.flag()) {
+            return Unit.of(readCommand(reader));
+        }
+        List<Arguments> commands = reader.list(Unit.MAX_COMMANDS, 1, RunCodecV1::readCommand);
+        Map<Bytes, Revision> watched = new LinkedHashMap<>();
+        for (int left = reader.count(Budget.MAX_KEYS, 1); left > 0; left--) {
+            watched.put(KeyCodecV1.read(reader), OutcomeCodecV1.readRevision(reader));
+        }
+        return new Unit(commands, true, watched);
+    }
+
+    private static void writeCommand(ByteWriter writer, Arguments command) {
+        writer.list(command.words(), MAX, (out, word) -> out.bytes(word, MAX));
+    }
+
+    private static Arguments readCommand(ByteReader reader) {
+        List<Bytes> words = reader.list(MAX, 1, in -> in.bytes(MAX));
+        if (words.isEmpty()) {
+            throw reader.malformed("empty command");
+        }
+        return new Arguments(words);
+    }
+
+    static void writePublication(ByteWriter writer, Publication publication) {
+        writer.bytes(publication.channel(), MAX);
+        writer.bytes(publication.message(), MAX);
+        writer.flag(publication.isShard());
+        writePredecessor(writer, publication.after());
+    }
+
+    static Publication readPublication(ByteReader reader) {
+        return new Publication(reader.bytes(MAX), reader.bytes(MAX), reader.flag(), readPredecessor(reader));
+    }
+
+    private static void writePredecessor(ByteWriter writer, Optional<Publication.Predecessor> after) {
+        writer.flag(after.isPresent());
+        if (after.isPresent()) {
+            ClusterCodecV1.writePartition(writer, after.get().partition());
+            writer.nonNegative(after.get().index());
+        }
+    }
+
+    private static Optional<Publication.Predecessor> readPredecessor(ByteReader reader) {
+        return reader.flag()
+                ? Optional.of(new Publication.Predecessor(ClusterCodecV1.readPartition(reader), reader.nonNegative()))
+                : Optional.empty();
+    }
+
+    static void writeOutcome(ByteWriter writer, RunOutcome outcome) {
+        switch (outcome) {
+            case RunOutcome.Done done -> {
+                writer.u8(DONE);
+                writer.list(done.replies(), MAX, RunCodecV1::writeReply);
+                writer.nonNegative(done.acks());
+                writer.nonNegative(done.publishedIndex());
+                writer.flag(done.isRetry());
+            }
+            case RunOutcome.NotServed(Problem problem, String detail) -> {
+                writer.u8(NOT_SERVED);
+                OutcomeCodecV1.writeProblem(writer, problem);
+                writer.text(detail, WireLimits.MAX_TEXT_BYTES);
+            }
+            case RunOutcome.Unknown _ -> writer.u8(UNKNOWN);
+            case RunOutcome.ScriptMissing _ -> writer.u8(SCRIPT_MISSING);
+        }
+    }
+
+    static RunOutcome readOutcome(ByteReader reader) {
+        int kind = reader.u8();
+        return switch (kind) {
+            case DONE ->
+                new RunOutcome.Done(
+                        readReplies(reader, 0), reader.nonNegativeInt(), reader.nonNegative(), reader.flag());
+            case NOT_SERVED ->
+                new RunOutcome.NotServed(OutcomeCodecV1.readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
+            case UNKNOWN -> new RunOutcome.Unknown();
+            case SCRIPT_MISSING -> new RunOutcome.ScriptMissing();
+            default -> throw reader.unknown("Redis outcome kind", kind);
+        };
+    }
+
+    public static Bytes encode(SlotRecord slot) {
+        ByteWriter writer = new ByteWriter(Reply.HEADER_BYTES * 2, MAX);
+        writer.u8(SLOT_VERSION);
+        writer.nonNegative(slot.sequence());
+        writer.flag(slot.isLast());
+        writer.list(slot.replies(), MAX, RunCodecV1::writeReply);
+        return writer.finish();
+    }
+
+    public static SlotRecord decodeSlot(Bytes encoded) {
+        ByteReader reader = new ByteReader(encoded);
+        reader.version("a slot record", SLOT_VERSION);
+        SlotRecord slot = new SlotRecord(reader.nonNegative(), reader.flag(), readReplies(reader, 0));
+        reader.end();
+        return slot;
+    }
+
+    static void writeReply(ByteWriter writer, Reply reply) {
+        switch (reply) {
+            case Reply.Simple(String text) -> typed(writer, '+').text(text, MAX);
+            case Reply.Failure(String text) -> typed(writer, '-').text(text, MAX);
+            case Reply.Verbatim(String text) -> typed(writer, '=').text(text, MAX);
+            case Reply.Real(String text) -> typed(writer, ',').text(text, MAX);
+            case Reply.BigNumber(String digits) -> typed(writer, '(').text(digits, MAX);
+            case Reply.Int(long number) -> typed(writer, ':').zigzag(number);
+            case Reply.Bulk(Bytes bytes) -> typed(writer, '$').bytes(bytes, MAX);
+            case Reply.Bool(boolean value) -> typed(writer, '#').flag(value);
+            case Reply.Null _ -> writer.u8('_');
+            case Reply.NullArray _ -> writer.u8('0');
+            case Reply.Array(var items) -> typed(writer, '*').list(items, MAX, RunCodecV1::writeReply);
+            case Reply.Members(var items) -> typed(writer, '~').list(items, MAX, RunCodecV1::writeReply);
+            case Reply.Push(var items) -> typed(writer, '>').list(items, MAX, RunCodecV1::writeReply);
+            case Reply.Pairs(var items) ->
+                typed(writer, '%').list(items, MAX, (_, pair) -> {
+                    writeReply(writer, pair.getKey());
+                    writeReply(writer, pair.getValue());
+                });
+        }
+    }
+
+    private static ByteWriter typed(ByteWriter writer, char type) {
+        writer.u8(type);
+        return writer;
+    }
+
+    private static List<Reply> readReplies(ByteReader reader, int depth) {
+        return reader.list(MAX, 1, _ -> readReply(reader, depth));
+    }
+
+    static Reply readReply(ByteReader reader, int depth) {
+        if (depth > Reply.MAX_DEPTH) {
+            throw reader.malformed("a reply is nested too deeply");
+        }
+        int type = reader.u8();
+        return switch (type) {
+            case '+' -> new Reply.Simple(reader.text(MAX));
+            case '-' -> new Reply.Failure(reader.text(MAX));
+            case '=' -> new Reply.Verbatim(reader.text(MAX));
+            case ',' -> new Reply.Real(reader.text(MAX));
+            case '(' -> new Reply.BigNumber(reader.text(MAX));
+            case ':' -> new Reply.Int(reader.zigzag());
+            case '$' -> new Reply.Bulk(reader.bytes(MAX));
+            case '#' -> new Reply.Bool(reader.flag());
+            case '_' -> Reply.NULL;
+            case '0' -> new Reply.NullArray();
+            case '*' -> new Reply.Array(readReplies(reader, depth + 1));
+            case '~' -> new Reply.Members(readReplies(reader, depth + 1));
+            case '>' -> new Reply.Push(readReplies(reader, depth + 1));
+            case '%' ->
+                new Reply.Pairs(reader.list(
+                        MAX, 2, _ -> Map.entry(readReply(reader, depth + 1), readReply(reader, depth + 1))));
+            default -> throw reader.unknown("reply type", type);
+        };
+    }
+}

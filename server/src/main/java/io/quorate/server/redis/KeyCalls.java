@@ -1,0 +1,233 @@
+package io.quorate.server.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.CommandFamily;
+import io.quorate.core.redis.command.CommandSpec;
+import io.quorate.core.redis.command.Values;
+import io.quorate.server.redis.command.ClientState;
+import io.quorate.server.redis.command.Prepared;
+import io.quorate.server.redis.execution.Call;
+import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.Lanes;
+import io.quorate.server.redis.execution.RedisLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a connection's commands on keys into {@link Call}s to the partitions that have those keys. */
+final class KeyCalls {
+
+    /** The commands that may span partitions. */
+    private static final Set<String> SPLITTABLE = Set.of("MGET", "MSET", "DEL", "UNLINK", "EXISTS", "TOUCH");
+
+    /** The size of a part below feature level 4. */
+    private static final long MAX_OLD_PART_BYTES = 1L << 20;
+
+    /** Some keys of one partition, as indexes into the command's keys. */
+    private static final class Part {
+        final int partition;
+        final List<Integer> indexes = new ArrayList<>();
+        long bytes;
+
+        Part(int partition) {
+            this.partition = partition;
+        }
+    }
+
+    private final Cluster cluster;
+    private final ClientState client;
+    private final Lanes lanes;
+
+    KeyCalls(Cluster cluster, ClientState client, Lanes lanes) {
+        this.cluster = cluster;
+        this.client = client;
+        this.lanes = lanes;
+    }
+
+    /** Validates a command, and returns the work that sends it. */
+    Pipeline.Work of(Prepared.Keyed command) throws CommandException {
+        CommandSpec<?> spec = command.spec();
+        Arguments arguments = command.arguments();
+        if (SPLITTABLE.contains(spec.name()) && arguments.count() > 1 + spec.step()) {
+            List<Part> parts = split(spec, arguments);
+            if (parts.size() > 1) {
+                return callback -> scatter(spec, arguments, parts, callback);
+            }
+        }
+        Unit unit = Unit.of(arguments);
+        Call call = call(partition(List.of(command), OptionalInt.empty()), List.of(command), () -> unit);
+        return callback -> lanes.add(call, callback);
+    }
+
+    /** Returns the call that runs these commands as a unit. */
+    Call call(int partition, List<Prepared.Keyed> commands, Supplier<Unit> unit) throws CommandException {
+        Call.Kind kind = Call.Kind.READ;
+        List<RunRequest.Script> scripts = new ArrayList<>(0);
+        for (Prepared.Keyed command : commands) {
+            command.script().filter(script -> !scripts.contains(script)).ifPresent(scripts::add);
+            if (command.spec().family() == CommandFamily.PUBSUB) {
+                kind = Call.Kind.PUBLISH;
+            } else if (kind == Call.Kind.READ && command.spec().mayWrite()) {
+                kind = Call.Kind.WRITE;
+            } else if (command.spec().name().equals("WATCH")) {
+                kind = Call.Kind.WATCH;
+            }
+        }
+        if (!scripts.isEmpty()
+                && scripts.stream()
+                                .mapToLong(
+                                        script -> script.source().orElseThrow().length())
+                                .sum()
+                        > RedisLimits.MAX_QUEUED_BYTES) {
+            throw new CommandException(
+                    "ERR the scripts of a transaction have at most " + RedisLimits.MAX_QUEUED_BYTES + " bytes");
+        }
+        return new Call(partition, client.database(), client.caller(), kind, scripts, unit);
+    }
+
+    /**
+     * Returns the one partition of the commands' keys and of the watched keys. Without keys, a message goes to the
+     * partition of its channel, and anything else to partition 0.
+     */
+    int partition(List<Prepared.Keyed> commands, OptionalInt watched) throws CommandException {
+        Partitioning partitioning = cluster.requirePartitioning();
+        int found = watched.orElse(-1);
+        Bytes channel = null;
+        for (Prepared.Keyed command : commands) {
+            List<Bytes> keys = client.database() > 0
+                    ? List.of(Databases.prefix(client.database()))
+                    : command.spec().keys(command.arguments());
+            for (Bytes key : keys) {
+                int partition = partitioning.of(key);
+                if (found >= 0 && partition != found) {
+                    throw new CommandException(Errors.CROSS_SLOT);
+                }
+                found = partition;
+            }
+            channel = command.spec().family() == CommandFamily.PUBSUB
+                    ? command.arguments().at(1)
+                    : channel;
+        }
+        if (found < 0 && channel != null) {
+            return lanes.publishingPartition().orElse(partitioning.of(channel));
+        }
+        return Math.max(0, found);
+    }
+
+    /** Divides the keys by partition, and further until each part fits into one log entry. */
+    private List<Part> split(CommandSpec<?> spec, Arguments arguments) throws CommandException {
+        if (spec.step() == 2) {
+            Values.checkPairs(arguments, client.settings().maxValueBytes());
+        }
+        Partitioning partitioning = cluster.requirePartitioning();
+        // The limits leave room for the marker of the database, and for two keyspace notifications of each key.
+        int maxKeys = cluster.isUpgraded() ? Budget.MAX_KEYS - 1 : WriteRequest.MAX_COMMANDS;
+        long maxBytes = cluster.isUpgraded() ? Budget.MAX_CHANGED_BYTES : MAX_OLD_PART_BYTES;
+        List<Part> parts = new ArrayList<>();
+        Map<Integer, Part> open = new HashMap<>();
+        for (int index = 1; index < arguments.count(); index += spec.step()) {
+            Bytes key = Databases.stored(client.database(), arguments.at(index));
+            long bytes =
+                    key.length() + (spec.step() == 2 ? arguments.at(index + 1).length() : 0L);
+            if (cluster.isUpgraded()) {
+                bytes = spec.mayWrite() ? bytes + 2L * key.length() + 4L * Budget.CHANGE_BYTES : 0;
+            }
+            Part part = open.get(partitioning.of(key));
+            if (part == null || part.indexes.size() == maxKeys || part.bytes + bytes > maxBytes) {
+                part = new Part(partitioning.of(key));
+                open.put(part.partition, part);
+                parts.add(part);
+            }
+            part.indexes.add((index - 1) / spec.step());
+            part.bytes += bytes;
+        }
+        if (open.size() > 1 && client.settings().strictMultikey()) {
+            throw new CommandException(Errors.CROSS_SLOT);
+        }
+        return parts;
+    }
+
+    /** Sends each part as a command of its own. The parts are not atomic together. */
+    private void scatter(CommandSpec<?> spec, Arguments arguments, List<Part> parts, Consumer<Reply> callback) {
+        Gathering gathering = new Gathering((arguments.count() - 1) / spec.step(), parts.size(), callback);
+        Call.Kind kind = spec.mayWrite() ? Call.Kind.WRITE : Call.Kind.READ;
+        for (Part part : parts) {
+            List<Bytes> words = new ArrayList<>(List.of(arguments.at(0)));
+            part.indexes.forEach(index ->
+                    words.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
+            Unit unit = Unit.of(new Arguments(words));
+            Call call = new Call(
+                    part.partition,
+                    client.database(),
+                    client.caller(),
+                    kind,
+                    List.of(),
+                    () -> gathering.hasFailed() ? Unit.EMPTY : unit);
+            lanes.add(call, reply -> gathering.add(part.indexes, reply));
+        }
+    }
+
+    /** Combines the replies of the parts: values by position, and counts by their sum. The first error wins. */
+    private static final class Gathering {
+
+        private final Reply[] values;
+        private final Consumer<Reply> callback;
+        private int remaining;
+        private long count;
+        private long bytes;
+        private Reply.@Nullable Failure failure;
+
+        Gathering(int keys, int parts, Consumer<Reply> callback) {
+            this.values = new Reply[keys];
+            this.remaining = parts;
+            this.callback = callback;
+        }
+
+        boolean hasFailed() {
+            return failure != null;
+        }
+
+        void add(List<Integer> indexes, Reply reply) {
+            bytes += Reply.size(reply) - (1L + indexes.size()) * Reply.HEADER_BYTES;
+            if (failure == null && bytes > Budget.MAX_READ_BYTES) {
+                failure = Errors.failure("ERR " + Budget.READS_TOO_MUCH);
+            }
+            if (failure == null) {
+                switch (reply) {
+                    case Reply.Failure first -> failure = first;
+                    case Reply.Int(long number) -> count += number;
+                    case Reply.Array(List<Reply> items) ->
+                        IntStream.range(0, items.size()).forEach(item -> values[indexes.get(item)] = items.get(item));
+                    default -> {}
+                }
+            }
+            if (--remaining == 0) {
+                callback.accept(
+                        failure != null
+                                ? failure
+                                : switch (reply) {
+                                    case Reply.Int _ -> new Reply.Int(count);
+                                    case Reply.Array _ -> new Reply.Array(List.of(values));
+                                    default -> reply;
+                                });
+            }
+        }
+    }
+}

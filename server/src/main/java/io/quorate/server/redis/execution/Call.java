@@ -1,0 +1,31 @@
+package io.quorate.server.redis.execution;
+
+import io.quorate.core.access.Caller;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A unit on its way to a partition's leader.
+ *
+ * @param unit called when it is sent, because a transaction needs the results of the WATCH commands before it
+ * @param scripts the scripts that it calls
+ */
+public record Call(
+        int partition, int database, Caller caller, Kind kind, List<RunRequest.Script> scripts, Supplier<Unit> unit) {
+
+    public enum Kind {
+        READ,
+        /** A read whose reply a later call may need, so it is the last of its request. */
+        WATCH,
+        /** May change a key, or publish from a script. */
+        WRITE,
+        /** Publishes a message, and is therefore ordered with the connection's calls to all partitions. */
+        PUBLISH;
+
+        public boolean writes() {
+            return this == WRITE || this == PUBLISH;
+        }
+    }
+}

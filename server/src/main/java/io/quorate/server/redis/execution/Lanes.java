@@ -1,0 +1,212 @@
+package io.quorate.server.redis.execution;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.core.log.Publication;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Sends one connection's calls to their leaders. Each partition has a lane with one request in flight, which keeps the
+ * calls in order through retries and failovers. Calls that queue up meanwhile travel together in the next request.
+ * Confined to the event loop.
+ */
+public final class Lanes {
+
+    /** A request takes no further call once it has this size. */
+    private static final long REQUEST_BYTES = 1 << 20;
+
+    /** @param number the position among all calls of the connection */
+    private record Queued(long number, Call call, Consumer<Reply> callback) {}
+
+    private static final class Lane {
+        /** The calls without a reply, including those in flight. */
+        final Deque<Queued> calls = new ArrayDeque<>();
+
+        boolean isInFlight;
+    }
+
+    private final Cluster cluster;
+    private final AckTracker ackTracker;
+    private final int maxInFlight;
+    private final Runnable onReplies;
+
+    /** The lanes that have calls. */
+    private final Map<Integer, Lane> lanes = new LinkedHashMap<>();
+
+    private final Deque<Queued> publishing = new ArrayDeque<>();
+    private Optional<Publication.Predecessor> lastPublished = Optional.empty();
+    private long added;
+    private int inFlight;
+
+    /** @param onReplies called after the callbacks of a request */
+    public Lanes(Cluster cluster, AckTracker ackTracker, int maxInFlight, Runnable onReplies) {
+        this.cluster = cluster;
+        this.ackTracker = ackTracker;
+        this.maxInFlight = maxInFlight;
+        this.onReplies = onReplies;
+    }
+
+    public void add(Call call, Consumer<Reply> callback) {
+        Queued queued = new Queued(++added, call, callback);
+        lanes.computeIfAbsent(call.partition(), _ -> new Lane()).calls.addLast(queued);
+        if (call.kind() == Call.Kind.PUBLISH) {
+            publishing.addLast(queued);
+        }
+    }
+
+    /** The partition of the latest message that is still waiting. A message that follows it there needs no extra commit. */
+    public Optional<Integer> publishingPartition() {
+        return Optional.ofNullable(publishing.peekLast())
+                .map(last -> last.call().partition());
+    }
+
+    /**
+     * Sends a request in the idle lane with the oldest call; returns whether there was one.
+     *
+     * @param onlyOldest whether only the connection's oldest call may be sent, because too many replies wait for it
+     */
+    public boolean sendNext(boolean onlyOldest) {
+        Lane next = null;
+        long oldest = Long.MAX_VALUE;
+        if (inFlight < Math.min(maxInFlight, lanes.size())) {
+            for (Lane lane : lanes.values()) {
+                long number = lane.calls.getFirst().number();
+                oldest = Math.min(oldest, number);
+                if (!lane.isInFlight
+                        && (next == null || number < next.calls.getFirst().number())) {
+                    next = lane;
+                }
+            }
+        }
+        if (next == null
+                || (onlyOldest && next.calls.getFirst().number() != oldest)
+                || mustWait(next.calls.getFirst())) {
+            return false;
+        }
+        send(next);
+        return true;
+    }
+
+    /** A message waits for all earlier calls to other partitions, and later calls to other partitions wait for it. */
+    private boolean mustWait(Queued queued) {
+        int partition = queued.call().partition();
+        if (queued.call().kind() == Call.Kind.PUBLISH) {
+            return lanes.entrySet().stream()
+                    .anyMatch(lane -> lane.getKey() != partition
+                            && lane.getValue().calls.getFirst().number() < queued.number());
+        }
+        Queued message = publishing.peekFirst();
+        return message != null
+                && message.number() < queued.number()
+                && message.call().partition() != partition;
+    }
+
+    private void send(Lane lane) {
+        lane.isInFlight = true;
+        inFlight++;
+        Call first = lane.calls.getFirst().call();
+        if (!cluster.isUpgraded()) {
+            new CompareAndSet(
+                            cluster,
+                            first.partition(),
+                            first.unit().get(),
+                            ackTracker,
+                            reply -> complete(lane, List.of(reply)))
+                    .start();
+            return;
+        }
+        RunRequest request = request(lane, first);
+        cluster.run(first.caller(), request, outcome -> complete(lane, replies(request, outcome)));
+    }
+
+    private RunRequest request(Lane lane, Call first) {
+        List<Unit> units = new ArrayList<>();
+        List<RunRequest.Script> scripts = new ArrayList<>(0);
+        boolean writes = false;
+        long bytes = 0;
+        for (Queued queued : lane.calls) {
+            Call call = queued.call();
+            if (!units.isEmpty()
+                    && (call.database() != first.database()
+                            || !call.caller().equals(first.caller())
+                            || mustWait(queued))) {
+                break;
+            }
+            Unit unit = call.unit().get();
+            units.add(unit);
+            bytes += unit.bytes();
+            writes |= call.kind().writes();
+            for (RunRequest.Script script : call.scripts()) {
+                if (!scripts.contains(script)) {
+                    scripts.add(script);
+                    bytes += script.source().map(Bytes::length).orElse(0);
+                }
+            }
+            if (call.kind() == Call.Kind.WATCH || bytes >= REQUEST_BYTES || units.size() == RunRequest.MAX_UNITS) {
+                break;
+            }
+        }
+        return new RunRequest(
+                first.partition(),
+                cluster.map().partitions(),
+                first.database(),
+                cluster.settings().maxValueBytes(),
+                writes,
+                units,
+                scripts,
+                lastPublished,
+                Optional.empty());
+    }
+
+    private List<Reply> replies(RunRequest request, RunOutcome outcome) {
+        int count = request.units().size();
+        return switch (outcome) {
+            case RunOutcome.Done done -> {
+                if (done.acks() > 0) {
+                    ackTracker.applied(request, done.acks(), cluster.map());
+                }
+                if (done.publishedIndex() > 0) {
+                    lastPublished =
+                            Optional.of(new Publication.Predecessor(request.partition(), done.publishedIndex()));
+                }
+                yield done.replies();
+            }
+            case RunOutcome.NotServed(Problem problem, String detail) ->
+                Collections.nCopies(count, Errors.ofRead(problem, detail));
+            case RunOutcome.Unknown _ -> Collections.nCopies(count, Errors.of(new Outcome.Unknown("")));
+            case RunOutcome.ScriptMissing _ -> throw new IllegalStateException("the gateway sends missing scripts");
+        };
+    }
+
+    /** Calls without a reply stay in the lane for the next request. */
+    private void complete(Lane lane, List<Reply> replies) {
+        int partition = lane.calls.getFirst().call().partition();
+        for (Reply reply : replies) {
+            Queued done = lane.calls.removeFirst();
+            if (done.call().kind() == Call.Kind.PUBLISH) {
+                publishing.removeFirst();
+            }
+            done.callback().accept(reply);
+        }
+        lane.isInFlight = false;
+        inFlight--;
+        if (lane.calls.isEmpty()) {
+            lanes.remove(partition);
+        }
+        onReplies.run();
+    }
+}

@@ -1,0 +1,84 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.lua.LuaEngine;
+import java.util.Optional;
+
+/** Gives a worker's leaders its scripts, its access rules and a fast path to its store. Confined to the event loop. */
+final class WorkerRedisEnvironment implements RedisEnvironment {
+
+    /** A read that takes longer has waited for the disk. */
+    private static final long SLOW_READ_NANOS = 200_000;
+
+    /** After a slow read the reader threads take over for this multiple of its duration. */
+    private static final int BACKOFF_FACTOR = 10;
+
+    private final ScriptEngine scripts = new LuaEngine();
+    private final KeyValueStore store;
+    private final AccessService access;
+    private long notBeforeNanos = System.nanoTime();
+
+    WorkerRedisEnvironment(KeyValueStore store, AccessService access) {
+        this.store = store;
+        this.access = access;
+    }
+
+    ScriptEngine scripts() {
+        return scripts;
+    }
+
+    @Override
+    public Optional<ScriptEngine.Program> program(RunRequest.Script script) {
+        Optional<ScriptEngine.Program> cached = scripts.find(script.sha1());
+        try {
+            return cached.isPresent() || script.source().isEmpty()
+                    ? cached
+                    : Optional.of(scripts.load(script.source().get()));
+        } catch (CommandException doesNotCompile) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Permissions permissions(String user) {
+        return access.of(caller(user));
+    }
+
+    @Override
+    public void denied(String user, String command) {
+        access.deny(caller(user), command);
+    }
+
+    private static Caller caller(String user) {
+        return user.isEmpty() ? Caller.ANONYMOUS : Caller.delegated(user, "");
+    }
+
+    /** Reads on the event loop while the store's caches have the data, which saves two thread switches for each key. */
+    @Override
+    public Optional<Stored> readNow(int partition, Space space, Bytes key) {
+        long startNanos = System.nanoTime();
+        if (startNanos - notBeforeNanos < 0) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new Stored(store.read(partition, space, key)));
+        } catch (DamagedException reportedByTheLoad) {
+            return Optional.empty();
+        } finally {
+            long tookNanos = System.nanoTime() - startNanos;
+            if (tookNanos > SLOW_READ_NANOS) {
+                notBeforeNanos = startNanos + BACKOFF_FACTOR * tookNanos;
+            }
+        }
+    }
+}
