@@ -21,6 +21,9 @@ public final class IdempotencyIds {
 
     public static final int MAX_BYTES = SESSION_BYTES;
 
+    /** The ID of the setting for keyspace notifications, from feature level 4. */
+    public static final Bytes NOTIFICATIONS = Bytes.utf8("notify-keyspace-e");
+
     private IdempotencyIds() {}
 
     /** Returns the ID under which the outcome of the write is stored. */
@@ -66,6 +69,6 @@ public final class IdempotencyIds {
     }
 
     public static boolean isValid(Bytes id) {
-        return id.length() == IdempotencyKey.ID_BYTES || isOfSession(id) || isOfSlot(id);
+        return id.length() == IdempotencyKey.ID_BYTES || isOfSession(id) || isOfSlot(id) || id.equals(NOTIFICATIONS);
     }
 }

@@ -11,15 +11,71 @@ import java.util.Optional;
  * The keyspace notifications that are enabled: the value of {@code notify-keyspace-events}.
  *
  * @param flags Redis's letters for the channels ({@code K}, {@code E}) and classes of events, without the alias {@code A}
+ * @param version orders concurrent changes; 0 if the setting was never changed
  */
-public record KeyspaceEvents(String flags) {
+public record KeyspaceEvents(String flags, long version) {
 
-    public static final KeyspaceEvents NONE = new KeyspaceEvents("");
+    public static final KeyspaceEvents NONE = new KeyspaceEvents("", 0);
 
     public static final char GENERIC = 'g';
     public static final char STRING = '$';
     public static final char EXPIRED = 'x';
     public static final char NEW = 'n';
+
+    /** The classes for which {@code A} stands, and the other flags, in the order in which Redis prints them. */
+    private static final String ALL = "g$lshzxetd";
+
+    private static final String OTHERS = "nKEm";
+
+    /** The first word of {@link #toUnit}. It is in no command table, so no client can send it. */
+    private static final Bytes COMMAND = Bytes.utf8("QUORATE.EVENTS");
+
+    /** Validates the argument of CONFIG SET, and returns its flags; empty if it has an unknown letter. */
+    public static Optional<String> parse(String given) {
+        String letters = given.replace("A", ALL);
+        StringBuilder flags = new StringBuilder();
+        (ALL + OTHERS).chars().filter(flag -> letters.indexOf(flag) >= 0).forEach(flags::appendCodePoint);
+        return letters.chars().allMatch(flag -> (ALL + OTHERS).indexOf(flag) >= 0)
+                ? Optional.of(flags.toString())
+                : Optional.empty();
+    }
+
+    /** The value as CONFIG GET shows it. */
+    public String text() {
+        return flags.replace(ALL, "A");
+    }
+
+    public boolean supersedes(KeyspaceEvents other) {
+        return version == other.version ? flags.compareTo(other.flags) > 0 : version > other.version;
+    }
+
+    /** Returns the unit that offers this value to a leader. */
+    public Unit toUnit() {
+        return Unit.of(new Arguments(List.of(COMMAND, Bytes.utf8(flags), Bytes.utf8(Long.toString(version)))));
+    }
+
+    /** Returns the value that a unit offers, if it was made by {@link #toUnit}. */
+    public static Optional<KeyspaceEvents> offeredBy(Unit unit) {
+        if (unit.isTransaction()
+                || unit.commands().getFirst().count() != 3
+                || !unit.commands().getFirst().at(0).equals(COMMAND)) {
+            return Optional.empty();
+        }
+        Arguments command = unit.commands().getFirst();
+        return Arguments.number(command.at(2))
+                .map(version -> new KeyspaceEvents(command.at(1).toString(), version));
+    }
+
+    /** Returns the messages that announce the expiry of a stored key. */
+    public List<Publication> expired(Bytes storedKey) {
+        for (int database = has(EXPIRED) ? Databases.COUNT - 1 : -1; database >= 0; database--) {
+            Bytes prefix = Databases.prefix(database);
+            if (storedKey.startsWith(prefix)) {
+                return messages(EXPIRED, "expired", database, storedKey.slice(prefix.length(), storedKey.length()));
+            }
+        }
+        return List.of();
+    }
 
     public boolean has(char flag) {
         return flags.indexOf(flag) >= 0;

@@ -8,6 +8,7 @@ import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes Redis requests, their outcomes and slot records, from feature level 4. This is on the hot path, so it is written
+ * Encodes Redis requests, their outcomes, slot records and the notification setting, from feature level 4. This is on the hot path, so it is written
  * by hand.
  *
  * <pre>
@@ -31,6 +32,7 @@ import java.util.Optional;
  * attempt = gateway:fixed64 slot sequence isRetry:flag
  * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
  * slot    = version:u8 sequence isLast:flag count reply...
+ * events  = version:u8 flags:text changeVersion
  * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
  * </pre>
  *
@@ -39,7 +41,7 @@ import java.util.Optional;
  */
 public final class RunCodecV1 {
 
-    private static final int SLOT_VERSION = 1;
+    private static final int VERSION = 1;
     private static final int DONE = 1;
     private static final int NOT_SERVED = 2;
     private static final int UNKNOWN = 3;
@@ -195,7 +197,7 @@ public final class RunCodecV1 {
 
     public static Bytes encode(SlotRecord slot) {
         ByteWriter writer = new ByteWriter(Reply.HEADER_BYTES * 2, MAX);
-        writer.u8(SLOT_VERSION);
+        writer.u8(VERSION);
         writer.nonNegative(slot.sequence());
         writer.flag(slot.isLast());
         writer.list(slot.replies(), MAX, RunCodecV1::writeReply);
@@ -204,10 +206,26 @@ public final class RunCodecV1 {
 
     public static SlotRecord decodeSlot(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
-        reader.version("a slot record", SLOT_VERSION);
+        reader.version("a slot record", VERSION);
         SlotRecord slot = new SlotRecord(reader.nonNegative(), reader.flag(), readReplies(reader, 0));
         reader.end();
         return slot;
+    }
+
+    public static Bytes encode(KeyspaceEvents events) {
+        ByteWriter writer = new ByteWriter();
+        writer.u8(VERSION);
+        writer.text(events.flags(), WireLimits.MAX_NAME_BYTES);
+        writer.nonNegative(events.version());
+        return writer.finish();
+    }
+
+    public static KeyspaceEvents decodeEvents(Bytes encoded) {
+        ByteReader reader = new ByteReader(encoded);
+        reader.version("the notification setting", VERSION);
+        KeyspaceEvents events = new KeyspaceEvents(reader.text(WireLimits.MAX_NAME_BYTES), reader.nonNegative());
+        reader.end();
+        return events;
     }
 
     static void writeReply(ByteWriter writer, Reply reply) {

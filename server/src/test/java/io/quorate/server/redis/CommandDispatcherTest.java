@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.core.log.Publication;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +40,44 @@ class CommandDispatcherTest {
     }
 
     @Test
+    void aPipelineTravelsAsOneRequestForEachPartition() {
+        connection.send("SET a 1", "SET d 5", "INCR a", "PING", "INCR d", "GET a");
+        assertThat(connection.replies()).isEqualTo("+OK +OK :2 +PONG :6 $1 2");
+        assertThat(cluster.runs).map(run -> run.units().size()).containsExactly(3, 2);
+    }
+
+    @Test
+    void commandsThatTheLeaderDidNotReachAreSentAgain() {
+        cluster.unitsPerRun = 2;
+        connection.send("INCR a", "INCR a", "INCR a", "INCR a", "INCR a");
+        assertThat(connection.replies()).isEqualTo(":1 :2 :3 :4 :5");
+        assertThat(cluster.runs).map(run -> run.units().size()).containsExactly(5, 3, 1);
+    }
+
+    @Test
+    void aMessageIsOrderedWithTheCommandsOnOtherPartitions() {
+        Deque<Runnable> steps = hold();
+        connection.send("SET a 1", "PUBLISH d first", "PUBLISH a second", "SET a 2");
+        steps.removeFirst().run();
+        assertThat(cluster.published).isEmpty();
+        assertThat(steps).hasSize(1);
+        steps.removeFirst().run();
+        assertThat(cluster.published).map(each -> each.message().toString()).containsExactly("first", "second");
+        assertThat(cluster.text("a")).isEqualTo("1");
+        steps.removeFirst().run();
+        assertThat(cluster.runs.getLast().after())
+                .map(Publication.Predecessor::partition)
+                .contains(cluster.partition("d"));
+    }
+
+    @Test
+    void anErrorOfAScriptDoesNotBecomeAMetricLabel() {
+        cluster.nextRuns.add(new RunOutcome.Done(List.of(new Reply.Failure("user7")), 0, 0, false));
+        assertThat(connection.call("GET a")).isEqualTo("-user7");
+        assertThat(connection.metered).containsExactly("string err");
+    }
+
+    @Test
     void commandsOnDifferentPartitionsRunConcurrentlyAndReplyInOrder() {
         Deque<Runnable> steps = hold();
         assertThat(cluster.partition("a")).isNotEqualTo(cluster.partition("d"));
@@ -55,8 +97,6 @@ class CommandDispatcherTest {
         connection.send("SET a 1");
         connection.send("MGET a d");
         connection.send("SET d 2");
-        assertThat(steps).hasSize(1);
-        steps.removeFirst().run();
         assertThat(steps).hasSize(2);
         while (!steps.isEmpty()) {
             steps.removeFirst().run();
@@ -150,22 +190,22 @@ class CommandDispatcherTest {
 
     @Test
     void keysAreInaccessibleAfterAnInvalidSelect() {
-        assertThat(connection.call("SELECT 1")).isEqualTo("-ERR DB index is out of range");
+        assertThat(connection.call("SELECT 256")).isEqualTo("-ERR DB index is out of range");
         assertThat(connection.call("PING")).isEqualTo("+PONG");
         assertThat(connection.call("SELECT 0")).isEqualTo("+OK");
         assertThat(connection.call("SET k v")).isEqualTo("+OK");
-        connection.call("SELECT 1");
-        assertThat(connection.call("SET k w")).startsWith("-ERR the database that was selected does not exist");
+        connection.call("SELECT -1");
+        assertThat(connection.call("SET k w")).startsWith("-ERR the last SELECT failed");
         assertThat(connection.isEnded()).isTrue();
         assertThat(cluster.text("k")).isEqualTo("v");
     }
 
     @Test
-    void anInvalidSelectInATransactionAlsoBlocksKeys() {
-        connection.call("MULTI");
-        assertThat(connection.call("SELECT 1")).isEqualTo("+QUEUED");
-        assertThat(connection.call("SET k v")).startsWith("-ERR the database that was selected does not exist");
-        assertThat(connection.isEnded()).isTrue();
+    void aSelectInATransactionAbortsIt() {
+        connection.send("MULTI", "SELECT 1", "SET k v");
+        connection.replies();
+        assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
+        assertThat(cluster.records).isEmpty();
     }
 
     @Test

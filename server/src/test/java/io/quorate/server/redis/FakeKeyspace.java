@@ -43,6 +43,7 @@ import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.wire.ItemResultsV1;
+import io.quorate.core.wire.RunCodecV1;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -81,6 +82,8 @@ final class FakeKeyspace implements WorkerService {
 
     /** The committed messages, in order. */
     final List<Publication> published = new ArrayList<>();
+
+    final Map<Integer, KeyspaceEvents> events = new TreeMap<>();
 
     /** After how many units a request ends. */
     int unitsPerRun = RunRequest.MAX_UNITS;
@@ -239,11 +242,18 @@ final class FakeKeyspace implements WorkerService {
         long publishedIndex = 0;
         for (Unit unit :
                 request.units().subList(0, Math.min(unitsPerRun, request.units().size()))) {
+            Optional<KeyspaceEvents> offered = KeyspaceEvents.offeredBy(unit);
+            KeyspaceEvents current = events.getOrDefault(request.partition(), KeyspaceEvents.NONE);
+            if (offered.isPresent()) {
+                events.put(request.partition(), offered.get().supersedes(current) ? offered.get() : current);
+                replies.add(new Reply.Bulk(RunCodecV1.encode(current)));
+                continue;
+            }
             var context = new Keyspace.Context(
                     request.database(),
                     System.currentTimeMillis(),
                     request.maxValueBytes(),
-                    KeyspaceEvents.NONE,
+                    current,
                     RedisEnvironment.NONE);
             Keyspace keyspace = new Keyspace(context, this::current);
             replies.add(new Interpreter(keyspace, scope).run(unit));

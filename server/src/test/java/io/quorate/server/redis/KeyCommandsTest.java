@@ -2,9 +2,9 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.RunOutcome;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -29,7 +29,7 @@ class KeyCommandsTest {
     void aMultiKeyCommandIsSplitByPartition() {
         String pairs = IntStream.range(0, 50).mapToObj(i -> "k" + i + " v" + i).collect(Collectors.joining(" "));
         assertThat(connection.call("MSET " + pairs)).isEqualTo("+OK");
-        assertThat(cluster.writes.size()).isBetween(2, FakeKeyspace.PARTITIONS);
+        assertThat(cluster.runs.size()).isBetween(2, FakeKeyspace.PARTITIONS);
         assertThat(connection.call("MGET k0 nothing k49 k0")).isEqualTo("*4 $2 v0 $-1 $3 v49 $2 v0");
         assertThat(connection.call("EXISTS " + keys(60) + " k0")).isEqualTo(":51");
         assertThat(connection.call("TOUCH k0 k1 nothing")).isEqualTo(":2");
@@ -43,16 +43,18 @@ class KeyCommandsTest {
 
     @Test
     void manyKeysOfOnePartitionNeedSeveralEntries() {
-        String pairs = IntStream.range(0, 300).mapToObj(i -> "{t}" + i + " v").collect(Collectors.joining(" "));
+        String pairs =
+                IntStream.range(0, 20_000).mapToObj(i -> "{t}" + i + " v").collect(Collectors.joining(" "));
         assertThat(connection.call("MSET " + pairs)).isEqualTo("+OK");
-        assertThat(cluster.writes).hasSize(3);
+        assertThat(cluster.records).hasSize(20_000);
+        assertThat(cluster.runs.getFirst().units()).hasSizeGreaterThan(1);
         assertThat(connection.call("MSET {t}a 1 {t}a 2")).isEqualTo("+OK");
         assertThat(cluster.text("{t}a")).isEqualTo("2");
     }
 
     @Test
     void aFailureOfOnePartitionFailsTheCommand() {
-        cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "two are away"));
+        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
         assertThat(connection.call("DEL " + keys(20))).isEqualTo("-NOREPLICAS two are away");
     }
 

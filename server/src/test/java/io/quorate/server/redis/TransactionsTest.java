@@ -2,12 +2,10 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.api.ReadOutcome;
+import io.quorate.core.redis.RunOutcome;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.execution.RedisLimits;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +26,7 @@ class TransactionsTest {
     }
 
     @Test
-    void directOperationsNeedOneWriteAndNoRead() {
+    void aTransactionIsOneRequest() {
         assertThat(connection.call("MULTI")).isEqualTo("+OK");
         assertThat(connection.call("SET {t}a 1")).isEqualTo("+QUEUED");
         assertThat(connection.call("INCRBY {t}a 2")).isEqualTo("+QUEUED");
@@ -36,12 +34,12 @@ class TransactionsTest {
         assertThat(connection.call("GETSET {t}a x")).isEqualTo("+QUEUED");
         assertThat(connection.call("DEL {t}a {t}b")).isEqualTo("+QUEUED");
         assertThat(connection.call("EXEC")).isEqualTo("*5 +OK :3 +PONG $1 3 :1");
-        assertThat(cluster.writes).hasSize(1);
-        assertThat(cluster.reads).isEmpty();
+        assertThat(cluster.runs).hasSize(1);
     }
 
     @Test
-    void otherOperationsAreEvaluatedLocallyAndWrittenConditionally() {
+    void duringAnUpgradeATransactionIsWrittenConditionally() {
+        cluster.level = 3;
         cluster.store("{t}a", "x");
         connection.call("MULTI");
         connection.call("APPEND {t}a y");
@@ -91,12 +89,17 @@ class TransactionsTest {
 
     @Test
     void aFailedWatchAbortsTheTransaction() {
-        cluster.nextRead = Optional.of(new ReadOutcome.NotServed(Problem.NO_LEADER, "nobody leads"));
+        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_LEADER, "nobody leads"));
         assertThat(connection.call("WATCH k")).isEqualTo("-NOREPLICAS nobody leads");
-        cluster.nextRead = Optional.empty();
         assertThat(together("SET k 3")).startsWith("-EXECABORT ");
-        assertThat(cluster.writes).isEmpty();
+        assertThat(cluster.records).isEmpty();
         assertThat(together("SET k 3")).isEqualTo("*1 +OK");
+    }
+
+    @Test
+    void aPipelinedWatchAppliesToItsTransaction() {
+        connection.send("WATCH k", "SET k 1", "MULTI", "SET k 2", "EXEC");
+        assertThat(connection.replies()).isEqualTo("+OK +OK +OK +QUEUED *-1");
     }
 
     @Test
@@ -119,7 +122,7 @@ class TransactionsTest {
         connection.call("MULTI");
         IntStream.range(0, 5).forEach(i -> connection.call("SET k" + i + " v"));
         assertThat(connection.call("EXEC")).startsWith("-CROSSSLOT ");
-        assertThat(cluster.writes).isEmpty();
+        assertThat(cluster.records).isEmpty();
         assertThat(connection.call("EXEC")).isEqualTo("-ERR EXEC without MULTI");
     }
 
@@ -135,7 +138,7 @@ class TransactionsTest {
         connection.call("MULTI");
         assertThat(connection.call("DBSIZE")).startsWith("-ERR DBSIZE is not possible in a transaction");
         assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
-        assertThat(cluster.writes).isEmpty();
+        assertThat(cluster.records).isEmpty();
     }
 
     @Test
@@ -164,8 +167,14 @@ class TransactionsTest {
         assertThat(connection.call("PING")).startsWith("-ERR a transaction has at most");
         assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
         connection.call("MULTI");
-        IntStream.range(0, 200).forEach(i -> connection.call("SET {t}" + i + " v"));
-        assertThat(connection.call("EXEC")).isEqualTo("-ERR a transaction is about at most 128 keys");
+        IntStream.range(0, 10_000).forEach(i -> connection.call("SET {t}" + i + " v"));
+        assertThat(connection.call("EXEC")).startsWith("*10000 +OK ");
+        connection.call("MULTI");
+        IntStream.range(0, 3).forEach(i -> connection.call("SET {t}" + i + " " + "w".repeat(1 << 20)));
+        assertThat(connection.call("EXEC"))
+                .startsWith("-ERR a command, transaction or script can write at most")
+                .endsWith("nothing was changed");
+        assertThat(cluster.text("{t}0")).isEqualTo("v");
         connection.call("MULTI");
         IntStream.range(0, 200).forEach(i -> connection.call("INCR {t}n"));
         assertThat(connection.call("EXEC")).startsWith("*200 :1 :2 ").endsWith(":200");
@@ -173,9 +182,9 @@ class TransactionsTest {
 
     @Test
     void theOutcomeOfATransactionIsReported() {
-        cluster.nextWrites.add(new Outcome.Unknown("nobody knows"));
+        cluster.nextRuns.add(new RunOutcome.Unknown());
         assertThat(together("SET k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
-        cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "two are away"));
+        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
         assertThat(together("SET k v")).isEqualTo("-NOREPLICAS two are away");
     }
 
@@ -184,9 +193,9 @@ class TransactionsTest {
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":2");
         connection.call("SET a v");
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
-        assertThat(cluster.writes).hasSize(1);
+        assertThat(cluster.writes).isEmpty();
         assertThat(connection.call("WAIT 2 1000")).isEqualTo(":2");
-        assertThat(cluster.writes).hasSize(2);
+        assertThat(cluster.writes).hasSize(1);
         assertThat(connection.call("WAIT 9 1000")).isEqualTo(":2");
         assertThat(connection.call("WAIT 1 -1")).isEqualTo("-ERR timeout is negative");
     }

@@ -3,27 +3,37 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Command;
-import io.quorate.api.Condition;
-import io.quorate.api.Lifetime;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
+import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.RunOutcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** String and number commands: their replies and their requests to the leader. */
+/** String and number commands, at the leader and during a rolling upgrade. */
+@ParameterizedClass
+@ValueSource(ints = {3, FeatureLevel.V0_3})
 class ValueCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final FakeConnection connection = new FakeConnection(cluster);
 
+    ValueCommandsTest(int level) {
+        cluster.level = level;
+    }
+
     @Test
     void aValueIsWrittenAsBytesAndRead() {
         assertThat(connection.call("SET k v")).isEqualTo("+OK");
-        assertThat(cluster.writes.getFirst().commands())
-                .containsExactly(new Command.Put(Bytes.utf8("k"), Value.raw(Bytes.utf8("v"), Value.OCTET_STREAM)));
+        assertThat(cluster.records.values())
+                .map(Record::value)
+                .containsExactly(Value.raw(Bytes.utf8("v"), Value.OCTET_STREAM));
+        assertThat(cluster.reads).isEmpty();
         assertThat(connection.call("get k")).isEqualTo("$1 v");
         assertThat(connection.call("GET nothing")).isEqualTo("$-1");
         assertThat(connection.call("STRLEN k")).isEqualTo(":1");
@@ -32,15 +42,15 @@ class ValueCommandsTest {
     @ParameterizedTest
     @CsvSource({
         "SET k v EX 10, 10000",
-        "SET k v PX 10, 10",
+        "SET k v PX 9000, 9000",
         "SETEX k 10 v, 10000",
-        "PSETEX k 10 v, 10",
+        "PSETEX k 9000 v, 9000",
     })
     void aTtlIsRelativeToTheWrite(String line, long millis) {
+        long before = System.currentTimeMillis();
         assertThat(connection.call(line)).isEqualTo("+OK");
-        assertThat(cluster.writes.getFirst().command())
-                .isInstanceOfSatisfying(
-                        Command.Put.class, put -> assertThat(put.lifetime()).isEqualTo(new Lifetime.For(millis)));
+        assertThat(cluster.records.firstEntry().getValue().expiresMillis() - millis)
+                .isBetween(before, System.currentTimeMillis());
     }
 
     @Test
@@ -58,14 +68,13 @@ class ValueCommandsTest {
     }
 
     @Test
-    void conditionsAreEvaluatedByTheLeader() {
+    void setHasConditions() {
         assertThat(connection.call("SET k v XX")).isEqualTo("$-1");
         assertThat(connection.call("SET k v NX")).isEqualTo("+OK");
         assertThat(connection.call("SET k w NX")).isEqualTo("$-1");
         assertThat(connection.call("SETNX k w")).isEqualTo(":0");
         assertThat(connection.call("SETNX l w")).isEqualTo(":1");
-        assertThat(cluster.reads).isEmpty();
-        assertThat(cluster.writes.getFirst().command().condition()).isEqualTo(new Condition.Exists());
+        assertThat(cluster.text("k")).isEqualTo("v");
     }
 
     @Test
@@ -162,33 +171,11 @@ class ValueCommandsTest {
         assertThat(connection.call("INCRBYFLOAT n -1e308")).isEqualTo("$1 0");
     }
 
-    @Test
-    void aConflictingUpdateIsRetried() {
-        cluster.store("k", "a");
-        cluster.afterReads.add(() -> cluster.store("k", "b"));
-        cluster.afterReads.add(() -> cluster.store("k", "c"));
-        connection.send("APPEND k x");
-        connection.runTimers();
-        assertThat(connection.replies()).isEqualTo(":2");
-        assertThat(cluster.text("k")).isEqualTo("cx");
-    }
-
-    @Test
-    void anUpdateThatAlwaysConflictsFails() {
-        for (int i = 0; i < 100; i++) {
-            int number = i;
-            cluster.afterReads.add(() -> cluster.store("k", "v" + number));
-        }
-        connection.send("APPEND k x");
-        connection.runTimers();
-        assertThat(connection.replies()).startsWith("-TRYAGAIN");
-        assertThat(cluster.reads).hasSize(24);
-    }
-
     @ParameterizedTest
     @CsvSource({"NO_QUORUM, NOREPLICAS", "OVERLOADED, TRYAGAIN", "DISK_FULL, MISCONF", "NOT_READY, LOADING"})
     void aRejectedWriteHasTheErrorPrefixOfItsProblem(Problem problem, String word) {
         cluster.nextWrites.add(new Outcome.NotApplied(problem, "for a reason"));
+        cluster.nextRuns.add(new RunOutcome.NotServed(problem, "for a reason"));
         assertThat(connection.call("SET k v")).isEqualTo("-" + word + " for a reason");
         assertThat(connection.metered).containsExactly("string " + word.toLowerCase(java.util.Locale.ROOT));
     }
@@ -196,8 +183,10 @@ class ValueCommandsTest {
     @Test
     void anUnknownOutcomeIsNotReportedAsAFailure() {
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
+        cluster.nextRuns.add(new RunOutcome.Unknown());
         assertThat(connection.call("INCR n")).isEqualTo("-UNKNOWN the write may or may not have been applied");
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
+        cluster.nextRuns.add(new RunOutcome.Unknown());
         assertThat(connection.call("APPEND k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
     }
 
@@ -213,12 +202,12 @@ class ValueCommandsTest {
         "SETEX k -1 v, ERR invalid expire time in 'setex' command",
         "GETEX k FOO, ERR syntax error",
         "GET '', ERR a key has at least one byte here",
-        "HSET k f v, 'ERR HSET is not supported: Quorate keeps strings only'",
+        "HSET k f v, 'ERR unknown command ''HSET'', with args beginning with: ''k'' ''f'' ''v'''",
         "NOSUCH a b, 'ERR unknown command ''NOSUCH'', with args beginning with: ''a'' ''b'''",
     })
     void invalidCommandsAreExplained(String line, String expected) {
         assertThat(connection.call(line)).isEqualTo("-" + expected);
-        assertThat(cluster.writes).isEmpty();
+        assertThat(cluster.records).isEmpty();
     }
 
     @Test

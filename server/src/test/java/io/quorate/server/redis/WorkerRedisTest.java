@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -153,7 +154,7 @@ class WorkerRedisTest {
                 assertThat(receive(socket, responses.length())).isEqualTo(responses);
             }
             vertx.cancelTimer(pump);
-            assertThat(cluster.writes).hasSize(24);
+            assertThat(cluster.runs).flatMap(RunRequest::units).hasSize(24);
             assertThat(mostUnderWay).hasPositiveValue().hasValueLessThanOrEqualTo(6);
         }
     }

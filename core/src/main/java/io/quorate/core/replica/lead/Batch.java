@@ -9,6 +9,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.evaluation.Evaluation;
 import io.quorate.core.replica.state.LogClock;
 import io.quorate.core.replica.state.Replica;
@@ -163,8 +164,8 @@ final class Batch {
         add(expire);
     }
 
-    /** Removes a record that the store reported as expired, unless it has changed since. */
-    void expired(Expiries.Due due) {
+    /** Removes and announces a record that the store reported as expired, unless it has changed since. */
+    void expired(Expiries.Due due, KeyspaceEvents events) {
         Change.Expire expire = new Change.Expire(due.space(), due.key());
         makeRoomFor(expire);
         long logTime = logTimeMillis();
@@ -175,6 +176,8 @@ final class Batch {
         };
         if (isStillExpired) {
             add(expire);
+            expire.clientKey()
+                    .ifPresent(key -> events.expired(key).forEach(message -> add(new Change.Publish(message))));
         }
     }
 

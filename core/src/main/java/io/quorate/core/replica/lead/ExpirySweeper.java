@@ -5,9 +5,11 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
+import java.util.Optional;
 
 /**
  * Deletes expired records through the leader's log. The store finds them, so unexpired records cost no memory or work
@@ -23,16 +25,18 @@ public final class ExpirySweeper {
     private final Replica replica;
     private final WorkerContext context;
     private final Batch batch;
+    private final NotificationSetting notifications;
     private long nextMillis;
     private boolean searching;
     private long notBeforeNanos;
     private long notBeforeIndex;
 
     /** The first search is due at once, because a new leader does not know the earliest expiry. */
-    ExpirySweeper(Replica replica, WorkerContext context, Batch batch) {
+    ExpirySweeper(Replica replica, WorkerContext context, Batch batch, NotificationSetting notifications) {
         this.replica = replica;
         this.context = context;
         this.batch = batch;
+        this.notifications = notifications;
         this.nextMillis = Long.MIN_VALUE;
         this.notBeforeNanos = context.nanos();
     }
@@ -83,10 +87,23 @@ public final class ExpirySweeper {
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + millis * Now.NANOS_PER_MILLI));
     }
 
+    /** Repeats a search whose result could not be used at once, and is now outdated. */
+    private void searchAgain() {
+        searching = false;
+        nextMillis = 0;
+        context.wakeBy(context.nanos());
+    }
+
     /** Handles the result of a search. */
     void found(long logTimeMillis, Expiries expiries) {
+        Optional<KeyspaceEvents> events = expiries.due().isEmpty()
+                ? Optional.of(KeyspaceEvents.NONE)
+                : notifications.readOrLoad(this::searchAgain);
+        if (events.isEmpty()) {
+            return;
+        }
         searching = false;
-        expiries.due().forEach(batch::expired);
+        expiries.due().forEach(due -> batch.expired(due, events.get()));
         boolean more = expiries.due().size() >= MAX_FOUND;
         nextMillis = Math.min(nextMillis, more ? logTimeMillis : expiries.nextMillis());
         notBeforeNanos = context.nanos() + (more ? 0 : PAUSE_NANOS);

@@ -82,10 +82,11 @@ public final class Leader {
         this.stall = new StallDetector(replica, context, lease);
         WriteLimits limits = new WriteLimits(replica, context, term, stall, responder);
         this.writes = new Writes(replica, context, term, batch, lease, limits, responder);
-        this.runs = new Runs(replica, context, term, batch, lease, limits);
+        NotificationSetting notifications = new NotificationSetting(replica, context, batch);
+        this.runs = new Runs(replica, context, term, batch, lease, limits, notifications);
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
-        this.sweeper = new ExpirySweeper(replica, context, batch);
+        this.sweeper = new ExpirySweeper(replica, context, batch, notifications);
         this.backupFeed = new BackupFeed(replica, context, lease);
         this.barrierQueue = new BarrierQueue(replica, context);
         updateLearners(directive.learners());

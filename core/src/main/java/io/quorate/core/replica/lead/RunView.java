@@ -91,6 +91,10 @@ final class RunView {
         return !misses.isEmpty();
     }
 
+    void require(long index) {
+        requiredIndex = index;
+    }
+
     /** The entry that must be committed before a client may see what was read. */
     long requiredIndex() {
         return requiredIndex;

@@ -20,6 +20,7 @@ import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.wire.RunCodecV1;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -81,18 +82,27 @@ final class Runs {
     private final Batch batch;
     private final Lease lease;
     private final WriteLimits limits;
+    private final NotificationSetting notifications;
     private final Deque<Evaluated> uncommitted = new ArrayDeque<>();
     private final List<PendingRun> held = new ArrayList<>();
     private @Nullable PendingRun exclusive;
     private @Nullable Partitioning partitioning;
 
-    Runs(Replica replica, WorkerContext context, LeaderTerm term, Batch batch, Lease lease, WriteLimits limits) {
+    Runs(
+            Replica replica,
+            WorkerContext context,
+            LeaderTerm term,
+            Batch batch,
+            Lease lease,
+            WriteLimits limits,
+            NotificationSetting notifications) {
         this.replica = replica;
         this.context = context;
         this.term = term;
         this.batch = batch;
         this.lease = lease;
         this.limits = limits;
+        this.notifications = notifications;
     }
 
     void run(Origin origin, RunRequest request, long deadlineNanos) {
@@ -183,9 +193,18 @@ final class Runs {
 
     private void evaluateNext(PendingRun run, RunLog log) {
         RunRequest request = run.request;
+        KeyspaceEvents events = request.writes() ? notifications.read(run.view) : KeyspaceEvents.NONE;
+        Optional<KeyspaceEvents> offered = KeyspaceEvents.offeredBy(log.next()).filter(_ -> request.writes());
+        if (offered.isPresent()) {
+            if (!run.view.hasMisses()) {
+                run.view.require(notifications.update(offered.get()));
+                log.add(new Reply.Bulk(RunCodecV1.encode(events)));
+            }
+            return;
+        }
         long nowMillis = batch.evaluation().wallMillis();
-        var shared = new Keyspace.Context(
-                request.database(), nowMillis, request.maxValueBytes(), KeyspaceEvents.NONE, context.redis);
+        var shared =
+                new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis);
         Keyspace keyspace = new Keyspace(shared, run.view::unexpired);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
         Reply reply = interpreter.run(log.next());

@@ -8,6 +8,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.execution.RedisLimits;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Server management commands. */
 final class ServerCommands {
@@ -26,13 +28,44 @@ final class ServerCommands {
     static List<CommandSpec<Preparation>> all() {
         return List.of(
                 SERVER.keyless("INFO", -1, "Returns information about this worker.", InfoCommand::of),
-                SERVER.keyless("CONFIG", -2, "Returns configuration parameters.", ServerCommands::config));
+                SERVER.keyless("CONFIG", -2, "Returns or sets configuration parameters.", ServerCommands::config));
     }
 
     private static Prepared config(Arguments arguments, ClientState client) throws CommandException {
-        if (!arguments.word(1).equals("GET")) {
-            throw Errors.subcommand("CONFIG", arguments.at(1));
+        return switch (arguments.word(1)) {
+            case "GET" -> configGet(arguments, client);
+            case "SET" -> configSet(arguments, client);
+            default -> throw Errors.subcommand("CONFIG", arguments.at(1));
+        };
+    }
+
+    private static Prepared configSet(Arguments arguments, ClientState client) throws CommandException {
+        if (arguments.count() < 4) {
+            throw Errors.arity("config|set");
         }
+        if (!client.rights().admin()) {
+            client.auditDenial("CONFIG SET");
+            throw Errors.notAllowed("config|set");
+        }
+        if (arguments.count() % 2 == 1) {
+            throw Errors.syntax();
+        }
+        int unknown = arguments.word(2).equalsIgnoreCase(NotificationConfig.NAME) ? 4 : 2;
+        if (unknown < arguments.count()) {
+            throw new CommandException("ERR Unknown option or number of arguments for CONFIG SET - '"
+                    + Errors.abbreviate(arguments.at(unknown)) + "'");
+        }
+        String flags = arguments
+                .at(3)
+                .asUtf8()
+                .flatMap(KeyspaceEvents::parse)
+                .orElseThrow(() -> new CommandException("ERR CONFIG SET failed (possibly related to argument '"
+                        + NotificationConfig.NAME + "') - Invalid event class character. Use 'Ag$lshzxeKEtmdn'."));
+        client.cluster().requireUpgraded("CONFIG SET");
+        return new Prepared.Exclusive((_, _, callback) -> new NotificationConfig(client, callback).set(flags));
+    }
+
+    private static Prepared configGet(Arguments arguments, ClientState client) throws CommandException {
         if (arguments.count() < 3) {
             throw Errors.arity("config|get");
         }
@@ -49,9 +82,22 @@ final class ServerCommands {
         List<Glob> patterns = arguments.from(2).stream()
                 .map(each -> new Glob(Bytes.utf8(Arguments.word(each).toLowerCase(Locale.ROOT))))
                 .toList();
-        return Prepared.known(new Reply.Pairs(values.entrySet().stream()
-                .filter(each -> patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(each.getKey()))))
+        Predicate<String> isWanted = name -> patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(name)));
+        values.keySet().removeIf(isWanted.negate());
+        if (!isWanted.test(NotificationConfig.NAME)
+                || !client.cluster().isUpgraded()
+                || client.transaction().isPresent()) {
+            return Prepared.known(pairs(values));
+        }
+        return new Prepared.Exclusive((_, _, callback) -> new NotificationConfig(client, callback).get(events -> {
+            values.put(NotificationConfig.NAME, events.text());
+            return pairs(values);
+        }));
+    }
+
+    private static Reply pairs(Map<String, String> values) {
+        return new Reply.Pairs(values.entrySet().stream()
                 .map(each -> ConnectionCommands.pair(each.getKey(), Reply.bulk(each.getValue())))
-                .toList()));
+                .toList());
     }
 }

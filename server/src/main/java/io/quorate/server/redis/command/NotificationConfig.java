@@ -1,0 +1,99 @@
+package io.quorate.server.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.access.Caller;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.wire.RunCodecV1;
+import io.quorate.server.fault.InjectedFaults;
+import io.quorate.server.redis.execution.Cluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Reads and sets {@code notify-keyspace-events}, which every partition stores for itself.
+ *
+ * <p>Partition 0 is written last and is the one that is read, so a value that CONFIG GET shows holds everywhere. Each value
+ * has a higher version than the one that it replaces, so concurrent changes leave all partitions with the same value.
+ */
+final class NotificationConfig {
+
+    static final String NAME = "notify-keyspace-events";
+
+    private static final int MAX_IN_FLIGHT = 64;
+
+    private final Cluster cluster;
+    private final Caller caller;
+    private final Consumer<Reply> callback;
+    private Optional<Reply> failure = Optional.empty();
+    private int remaining;
+    private int inFlight;
+
+    NotificationConfig(ClientState client, Consumer<Reply> callback) {
+        this.cluster = client.cluster();
+        this.caller = client.caller();
+        this.callback = callback;
+    }
+
+    /** Replies with what the function makes of the current value, or with an error. */
+    void get(Function<KeyspaceEvents, Reply> reply) {
+        read(current -> callback.accept(reply.apply(current)));
+    }
+
+    void set(String flags) {
+        read(current -> {
+            remaining = cluster.map().partitions();
+            write(new KeyspaceEvents(flags, Math.max(current.version() + 1, InjectedFaults.wallMillis())));
+        });
+    }
+
+    private void read(Consumer<KeyspaceEvents> then) {
+        send(
+                0,
+                KeyspaceEvents.NONE,
+                stored -> stored.ifPresentOrElse(then, () -> callback.accept(failure.orElseThrow())));
+    }
+
+    private void write(KeyspaceEvents events) {
+        if (inFlight == 0 && (remaining == 0 || failure.isPresent())) {
+            callback.accept(failure.orElse(Reply.OK));
+            return;
+        }
+        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && (remaining > 1 || (remaining == 1 && inFlight == 0))) {
+            inFlight++;
+            send(--remaining, events, _ -> {
+                inFlight--;
+                write(events);
+            });
+        }
+    }
+
+    /** Offers a value to a partition, and passes on the value that it had; empty after a failure. */
+    private void send(int partition, KeyspaceEvents events, Consumer<Optional<KeyspaceEvents>> then) {
+        var request = new RunRequest(
+                partition,
+                cluster.map().partitions(),
+                0,
+                0,
+                true,
+                List.of(events.toUnit()),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        cluster.run(caller, request, outcome -> {
+            if (outcome instanceof RunOutcome.Done done
+                    && done.replies().getFirst() instanceof Reply.Bulk(Bytes stored)) {
+                then.accept(Optional.of(RunCodecV1.decodeEvents(stored)));
+            } else {
+                failure = Optional.of(Errors.failure("TRYAGAIN partition " + partition + " is unavailable, so " + NAME
+                        + " may differ between partitions; repeat the command"));
+                then.accept(Optional.empty());
+            }
+        });
+    }
+}
