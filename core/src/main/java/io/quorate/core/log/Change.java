@@ -26,8 +26,16 @@ public sealed interface Change {
 
     record Delete(Bytes key) implements Change {}
 
-    /** Removes all client keys. The same entry changes no other key. */
-    record Clear() implements Change {}
+    /**
+     * Removes the client keys in the ranges. The same entry changes no other key.
+     *
+     * @param keys anything but {@link KeyRanges#ALL} requires feature level 4
+     */
+    record Clear(KeyRanges keys) implements Change {
+        public Clear() {
+            this(KeyRanges.ALL);
+        }
+    }
 
     /** Removes an expired record. */
     record Expire(Space space, Bytes key) implements Change {}

@@ -3,6 +3,7 @@ package io.quorate.core.port;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +24,18 @@ public interface KeyValueStore extends AutoCloseable {
      * Atomically writes changes and the replica's metadata. The changes are sorted by space and key, without
      * duplicates. Nothing is written unless {@code meta} has the current generation. Durable only after {@link #sync}.
      *
-     * @param clears whether all existing records of {@link Space#KEYS} are removed first
+     * @param cleared the records of {@link Space#KEYS} that are removed first
      */
-    void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes);
+    void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes);
+
+    /** Writes changes after clearing all keys or none. */
+    default void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+        write(meta, clears ? KeyRanges.ALL : KeyRanges.NONE, changes);
+    }
 
     /** Writes changes without clearing. */
     default void write(ReplicaMeta meta, List<StoredChange> changes) {
-        write(meta, false, changes);
+        write(meta, KeyRanges.NONE, changes);
     }
 
     /** Returns once everything that was written before survives a crash. */

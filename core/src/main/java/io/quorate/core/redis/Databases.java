@@ -2,6 +2,7 @@ package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.core.access.Permissions;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -25,7 +26,36 @@ public final class Databases {
             .mapToObj(database -> database == 0 ? Bytes.EMPTY : Bytes.utf8("{redis:" + database + "}"))
             .toList();
 
+    private static final Bytes COMMON_PREFIX = Bytes.utf8("{redis:");
+
     private Databases() {}
+
+    /** Tells a marker from an ordinary value that has a marker's key. */
+    public static boolean isMarker(Value value) {
+        return value.contentType().equals(MARKER.contentType());
+    }
+
+    /** Returns the database whose prefix a stored key has, whether or not it is marked; 0 if there is none. */
+    public static int of(Bytes storedKey) {
+        return storedKey.startsWith(COMMON_PREFIX)
+                ? IntStream.range(1, COUNT)
+                        .filter(database -> storedKey.startsWith(prefix(database)))
+                        .findFirst()
+                        .orElse(0)
+                : 0;
+    }
+
+    /** Returns the least stored key after those of a database other than 0. */
+    public static Bytes end(int database) {
+        byte[] end = prefix(database).toArray();
+        end[end.length - 1]++;
+        return Bytes.wrap(end);
+    }
+
+    /** Whether the permissions allow FLUSHDB. */
+    public static boolean mayFlush(int database, Permissions permissions) {
+        return permissions.admin() || (database > 0 && permissions.canWrite(prefix(database)));
+    }
 
     /** Returns the prefix of the database's keys, which is also the key of its marker; empty for database 0. */
     public static Bytes prefix(int database) {

@@ -7,6 +7,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +83,7 @@ public final class Keyspace {
     private final Budget budget = new Budget();
     private final Map<Bytes, Cell> cells = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
+    private KeyRanges cleared = KeyRanges.NONE;
     private long readBytes;
     private long changedBytes;
     private long touchedBytes;
@@ -152,6 +155,33 @@ public final class Keyspace {
         return existed;
     }
 
+    /**
+     * Deletes the database's keys in this partition. Markers stay. The unit must do nothing else.
+     *
+     * @param isInPartition whether a stored key belongs to the partition
+     */
+    public void clear(Predicate<Bytes> isInPartition) {
+        int database = context.database();
+        if (database > 0) {
+            cleared = new KeyRanges(List.of(Databases.prefix(database).successor(), Databases.end(database)));
+            return;
+        }
+        KeyRanges others = KeyRanges.NONE;
+        for (int other = 1; other < Databases.COUNT; other++) {
+            Bytes prefix = Databases.prefix(other);
+            Value marker = isInPartition.test(prefix) ? read(cell(prefix)).value : null;
+            if (marker != null && Databases.isMarker(marker)) {
+                others = others.union(new KeyRanges(List.of(prefix, Databases.end(other))));
+            }
+        }
+        cleared = others.complement();
+    }
+
+    /** The stored keys that the unit has {@linkplain #clear cleared}. */
+    public KeyRanges cleared() {
+        return cleared;
+    }
+
     /** Publishes a message when the unit commits; returns the number of subscriptions that it will reach. */
     public long publish(Bytes channel, Bytes message, boolean isShard) {
         add(new Publication(channel, message, isShard, Optional.empty()));
@@ -197,6 +227,9 @@ public final class Keyspace {
             Cell marker = read(cell(Databases.prefix(context.database())));
             if (marker.value == null) {
                 change(marker, Databases.MARKER, Lifetime.FOREVER);
+            } else if (!Databases.isMarker(marker.value)) {
+                budget.exceed("database " + context.database() + " cannot be written until the key '" + marker.storedKey
+                        + "' of database 0 is renamed or deleted");
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.core.wire;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -8,6 +9,7 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.KeyRanges;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +19,7 @@ import java.util.List;
  * <pre>
  * entry  = term index (term - previousTerm):zigzag logTime:zigzag (index - commitIndex):zigzag count change...
  * change = PUT key body | DELETE key | EXPIRE space:u8 key | RECORD_OUTCOME id:bytes body | RENEW_SESSION id:bytes body
- *        | CHECKSUM comparison | BARRIER | TIME | CLEAR
+ *        | CHECKSUM comparison | BARRIER | TIME | CLEAR | CLEAR_RANGES count bound:bytes...
  *        | PUBLISH channel:bytes message:bytes isShard:flag (partition index)?
  * </pre>
  *
@@ -39,6 +41,10 @@ public final class EntryCodecV1 {
     private static final int CLEAR = 9;
     private static final int CLOCK_OFFSET = 10;
     private static final int PUBLISH = 11;
+    private static final int CLEAR_RANGES = 12;
+
+    /** Two for each Redis database. */
+    private static final int MAX_BOUNDS = 512;
 
     private static final int MIN_CHANGE_BYTES = 1;
     private static final int MAX_VARINT_BYTES = 10;
@@ -67,7 +73,9 @@ public final class EntryCodecV1 {
                 case Change.RecordOutcome recorded -> recorded.id().length() + upperBoundBytes(recorded.record());
                 case Change.RenewSession renew -> renew.id().length() + upperBoundBytes(renew.record());
                 case Change.Publish publish -> publish.publication().bytes();
-                case Change.Barrier(), Change.Time(), Change.Clear() -> 0;
+                case Change.Clear(KeyRanges keys) ->
+                    keys.bytes() + (long) keys.bounds().size() * MAX_VARINT_BYTES;
+                case Change.Barrier(), Change.Time() -> 0;
                 case Change.Checksum checksum -> MAX_VARINT_BYTES;
             };
         }
@@ -166,12 +174,34 @@ public final class EntryCodecV1 {
             }
             case Change.Time() -> writer.u8(TIME);
             case Change.Barrier() -> writer.u8(BARRIER);
-            case Change.Clear() -> writer.u8(CLEAR);
+            case Change.Clear(KeyRanges keys) -> writeClear(writer, keys);
             case Change.Checksum checksum -> {
                 writer.u8(CHECKSUM);
                 writer.varint(checksum.comparison());
             }
         }
+    }
+
+    private static void writeClear(ByteWriter writer, KeyRanges keys) {
+        if (keys.equals(KeyRanges.ALL)) {
+            writer.u8(CLEAR);
+        } else {
+            writer.u8(CLEAR_RANGES);
+            writer.count(keys.bounds().size(), MAX_BOUNDS);
+            keys.bounds().forEach(bound -> writer.bytes(bound, Limits.MAX_KEY_BYTES));
+        }
+    }
+
+    private static KeyRanges readRanges(ByteReader reader) {
+        List<Bytes> bounds = new ArrayList<>();
+        for (int left = reader.count(MAX_BOUNDS, 1); left > 0; left--) {
+            Bytes bound = reader.bytes(Limits.MAX_KEY_BYTES);
+            if (!bounds.isEmpty() && bounds.getLast().compareTo(bound) >= 0) {
+                throw reader.malformed("the bounds of key ranges do not ascend");
+            }
+            bounds.add(bound);
+        }
+        return new KeyRanges(bounds);
     }
 
     private static void writeIdempotencyRecord(ByteWriter writer, Entry entry, Bytes id, Record record) {
@@ -202,6 +232,7 @@ public final class EntryCodecV1 {
             case TIME -> new Change.Time();
             case BARRIER -> new Change.Barrier();
             case CLEAR -> new Change.Clear();
+            case CLEAR_RANGES -> new Change.Clear(readRanges(reader));
             case CHECKSUM -> new Change.Checksum(reader.varint());
             default -> throw reader.unknown("change kind", kind);
         };

@@ -5,12 +5,14 @@ import io.quorate.api.SessionSequence;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.IdempotencyRecord;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Random entries and log records. */
 final class RandomLog {
@@ -61,6 +63,15 @@ final class RandomLog {
         return new SessionState(lowest, decided);
     }
 
+    private KeyRanges ranges() {
+        KeyRanges ranges = new KeyRanges(Stream.generate(values::key)
+                .limit(values.below(4))
+                .distinct()
+                .sorted()
+                .toList());
+        return values.anyBoolean() ? ranges : ranges.complement();
+    }
+
     private Change change(Revision revision, long logTimeMillis) {
         return switch (values.below(9)) {
             case 0 -> new Change.Barrier();
@@ -68,7 +79,7 @@ final class RandomLog {
             case 2 -> new Change.Delete(values.key());
             case 3 -> new Change.Expire(values.oneOf(Space.values()), values.key());
             case 4 -> new Change.RecordOutcome(values.id(), values.record(revision, logTimeMillis));
-            case 5 -> values.anyBoolean() ? new Change.Time() : new Change.Clear();
+            case 5 -> values.anyBoolean() ? new Change.Time() : new Change.Clear(ranges());
             case 6 -> new Change.RenewSession(values.sessionId(), values.record(revision, logTimeMillis));
             default ->
                 new Change.Put(

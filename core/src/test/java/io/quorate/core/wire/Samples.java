@@ -13,6 +13,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.IdempotencyRecord.Status;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
@@ -93,6 +94,10 @@ final class Samples {
         samples.put(
                 "entry-clear",
                 new LogRecord.EntryWritten(63, new Entry(7, 300, 7, TIME, 299, List.of(new Change.Clear()))));
+        KeyRanges ranges = new KeyRanges(List.of(Bytes.EMPTY, Bytes.utf8("a"), Bytes.utf8("bc")));
+        samples.put(
+                "entry-clear-ranges",
+                new LogRecord.EntryWritten(63, new Entry(7, 300, 7, TIME, 299, List.of(new Change.Clear(ranges)))));
         samples.put(
                 "entry-clock-offset",
                 new LogRecord.EntryWritten(63, new Entry(7, 300, 7, TIME, OFFSET, 299, List.of(new Change.Time()))));

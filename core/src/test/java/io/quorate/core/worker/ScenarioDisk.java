@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.DamagedException;
@@ -88,7 +89,7 @@ final class ScenarioDisk {
         return recovery;
     }
 
-    void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+    void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
         Stored current = stored.get(meta.partition());
         boolean continues = current != null && current.meta().generation() == meta.generation();
         if (current != null && meta.generation() < current.meta().generation()) {
@@ -96,8 +97,8 @@ final class ScenarioDisk {
         }
         Map<ScenarioKey, Record> records =
                 continues && meta.present() && current != null ? current.records() : new TreeMap<>();
-        if (clears) {
-            records.keySet().removeIf(place -> place.space() == Space.KEYS);
+        if (!cleared.isEmpty()) {
+            records.keySet().removeIf(place -> place.space() == Space.KEYS && cleared.contains(place.key()));
         }
         for (StoredChange change : changes) {
             change.record()

@@ -289,7 +289,7 @@ final class ScenarioWorker {
         int partition = work.partition();
         switch (work) {
             case Effect.Flush flush -> {
-                disk.write(flush.meta(), flush.table().clears(), flush.table().sorted());
+                disk.write(flush.meta(), flush.table().cleared(), flush.table().sorted());
                 act(running -> running.flushed(partition, flush.table(), now()));
             }
             case Effect.OpenSnapshot opened -> {

@@ -10,6 +10,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.replica.state.Positions;
 import java.util.Iterator;
 import java.util.List;
@@ -63,7 +64,8 @@ public final class KeyVersions {
         for (Change change : entry.changes()) {
             if (change instanceof Change.Put put && put.key().equals(key)) {
                 put(offset.toWallTime(put.record()), offset.toWallTime(entry.logTimeMillis()));
-            } else if (change instanceof Change.Clear || change.clientKey().equals(Optional.of(key))) {
+            } else if ((change instanceof Change.Clear(KeyRanges keys) && keys.contains(key))
+                    || change.clientKey().equals(Optional.of(key))) {
                 remove(
                         entry.position(),
                         offset.toWallTime(entry.logTimeMillis()),

@@ -8,6 +8,7 @@ import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.wire.RecordCodecV1;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -15,8 +16,10 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,8 +43,8 @@ public final class Replay implements AutoCloseable {
 
         /** The clock offset at the restore point. */
         ClockOffset offset;
-        /** The index of the last entry that removed all keys; 0 if there was none. */
-        long cleared;
+        /** For each set of keys that was cleared, the last entry that did so. */
+        final Map<KeyRanges, Long> clears = new HashMap<>();
         /** The entries read so far, by distance from the full backup. */
         final BitSet read = new BitSet();
 
@@ -49,6 +52,14 @@ public final class Replay implements AutoCloseable {
             this.chain = chain;
             this.logTimeMillis = chain.copy().logTimeMillis();
             this.offset = chain.copy().clockOffset();
+        }
+
+        /** Whether a clear has removed what the key held at that index. */
+        boolean isCleared(Bytes key, long index) {
+            return !clears.isEmpty()
+                    && clears.entrySet().stream()
+                            .anyMatch(clear ->
+                                    clear.getValue() > index && clear.getKey().contains(key));
         }
     }
 
@@ -124,8 +135,8 @@ public final class Replay implements AutoCloseable {
         partition.read.set(offset);
         partition.logTimeMillis = Math.max(partition.logTimeMillis, entry.logTimeMillis());
         for (Change each : entry.changes()) {
-            if (each instanceof Change.Clear) {
-                partition.cleared = Math.max(partition.cleared, entry.index());
+            if (each instanceof Change.Clear(KeyRanges keys)) {
+                partition.clears.merge(keys, entry.index(), Math::max);
             }
             each.clientKey()
                     .filter(key -> key.startsWith(prefix))
@@ -175,7 +186,9 @@ public final class Replay implements AutoCloseable {
         Merge(int number) {
             this.number = number;
             this.partition = Objects.requireNonNull(partitions.get(number));
-            this.copy = partition.cleared > 0 ? Collections.emptyIterator() : archive.records(partition.chain.copy());
+            this.copy = partition.clears.containsKey(KeyRanges.ALL)
+                    ? Collections.emptyIterator()
+                    : archive.records(partition.chain.copy());
         }
 
         Optional<KeyedRecord> next() {
@@ -205,11 +218,13 @@ public final class Replay implements AutoCloseable {
                     : own.map(item -> old.key().compareTo(item.key())).orElse(-1);
             copied = order > 0 ? old : null;
             if (order < 0) {
-                return Optional.ofNullable(old);
+                return Optional.ofNullable(old)
+                        .filter(each -> !partition.isCleared(
+                                each.key(), partition.chain.copy().position().index()));
             }
             change = sorted.get();
-            return own.filter(item ->
-                            item.index() > partition.cleared && !item.record().isEmpty())
+            return own.filter(item -> !partition.isCleared(item.key(), item.index())
+                            && !item.record().isEmpty())
                     .map(item -> new KeyedRecord(item.key(), RecordCodecV1.decode(item.record())));
         }
     }

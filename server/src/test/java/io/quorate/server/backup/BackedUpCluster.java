@@ -20,6 +20,7 @@ import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
@@ -124,9 +125,17 @@ final class BackedUpCluster {
         Record record = new Record(
                 Value.json("v" + random.nextInt()), new Revision(term, last.index() + 1), wallMillis, Record.NEVER, "");
         int dice = random.nextInt(400);
-        Change change =
-                dice == 0 ? new Change.Clear() : dice < 100 ? new Change.Delete(key) : new Change.Put(key, record);
-        keys.get(partition).keySet().removeIf(each -> change instanceof Change.Clear || each.equals(key));
+        KeyRanges range = new KeyRanges(List.of(key, Bytes.utf8(key + "~")));
+        Change change = switch (dice) {
+            case 0 -> new Change.Clear();
+            case 1, 2, 3, 4 -> new Change.Clear(range);
+            case 5 -> new Change.Clear(range.complement());
+            default -> dice < 100 ? new Change.Delete(key) : new Change.Put(key, record);
+        };
+        keys.get(partition)
+                .keySet()
+                .removeIf(each ->
+                        change instanceof Change.Clear(KeyRanges cleared) ? cleared.contains(each) : each.equals(key));
         if (change instanceof Change.Put) {
             keys.get(partition).put(key, record);
         }

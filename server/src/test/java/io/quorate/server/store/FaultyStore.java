@@ -3,6 +3,7 @@ package io.quorate.server.store;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
@@ -57,9 +58,9 @@ final class FaultyStore implements KeyValueStore {
     }
 
     @Override
-    public void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
         check(Call.WRITE);
-        store.write(meta, clears, changes);
+        store.write(meta, cleared, changes);
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.SnapshotSink;
@@ -108,7 +109,8 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
                 List.of(put("a", record(1, "one")), put("b", record(1, "two")), remember("id", record(1, "done")));
         store.write(meta(5, 0, 1, 1), all);
         try (SnapshotSource before = store.openSnapshot(5)) {
-            store.write(meta(5, 0, 2, 1), true, List.of(put("b", record(2, "new")), put("c", record(2, "three"))));
+            store.write(
+                    meta(5, 0, 2, 1), KeyRanges.ALL, List.of(put("b", record(2, "new")), put("c", record(2, "three"))));
 
             assertThat(content(store, 5)).isEqualTo(Map.of(key("b"), record(2, "new"), key("c"), record(2, "three")));
             assertThat(store.read(5, Space.KEYS, key("a"))).isEmpty();
@@ -123,7 +125,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
         store.sync();
         crash();
         assertThat(content(store, 5)).containsOnlyKeys(key("b"), key("c"));
-        store.write(meta(5, 0, 3, 1), true, List.of());
+        store.write(meta(5, 0, 3, 1), KeyRanges.ALL, List.of());
         assertThat(content(store, 5)).isEmpty();
     }
 

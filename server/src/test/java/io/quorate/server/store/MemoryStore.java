@@ -3,6 +3,7 @@ package io.quorate.server.store;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
@@ -56,7 +57,7 @@ final class MemoryStore implements KeyValueStore {
     }
 
     @Override
-    public synchronized void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+    public synchronized void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
         checkOpen();
         GenerationRule.checkBatch(meta, changes.size());
         Replica current = live.get(meta.partition());
@@ -65,9 +66,7 @@ final class MemoryStore implements KeyValueStore {
         }
         NavigableMap<SpaceKey, Record> records =
                 current == null || GenerationRule.replaces(current.meta(), meta) ? new TreeMap<>() : current.records();
-        if (clears) {
-            records.keySet().removeIf(at -> at.space() == Space.KEYS);
-        }
+        records.keySet().removeIf(at -> at.space() == Space.KEYS && cleared.contains(at.key()));
         changes.forEach(change -> {
             SpaceKey at = new SpaceKey(change.space(), change.key());
             records.remove(at);

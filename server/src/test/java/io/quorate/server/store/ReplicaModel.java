@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Models the expected content of one partition after each seeded step: a batch, a snapshot or a deletion. */
 final class ReplicaModel {
@@ -53,16 +55,19 @@ final class ReplicaModel {
         } else if (choice < 95) {
             install();
         } else {
-            steps.add(step(meta().generation(), false, new TreeMap<>(), false, List.of()));
+            steps.add(step(meta().generation(), false, new TreeMap<>(), KeyRanges.NONE, List.of()));
         }
     }
 
     private void write(int generation) {
         NavigableMap<SpaceKey, Record> after = new TreeMap<>(content());
-        boolean clears = random.nextInt(8) == 0;
-        if (clears) {
-            after.keySet().removeIf(at -> at.space() == Space.KEYS);
-        }
+        KeyRanges cleared = switch (random.nextInt(12)) {
+            case 0 -> KeyRanges.ALL;
+            case 1 -> randomRanges();
+            case 2 -> randomRanges().complement();
+            default -> KeyRanges.NONE;
+        };
+        after.keySet().removeIf(at -> at.space() == Space.KEYS && cleared.contains(at.key()));
         NavigableMap<SpaceKey, StoredChange> changes = new TreeMap<>();
         for (int i = random.nextInt(MAX_CHANGES); i > 0; i--) {
             SpaceKey at = randomKey();
@@ -71,17 +76,17 @@ final class ReplicaModel {
             after.remove(at);
             record.ifPresent(value -> after.put(at, value));
         }
-        steps.add(step(generation, true, after, clears, List.copyOf(changes.values())));
+        steps.add(step(generation, true, after, cleared, List.copyOf(changes.values())));
     }
 
     private Step step(
             int generation,
             boolean present,
             NavigableMap<SpaceKey, Record> after,
-            boolean clears,
+            KeyRanges cleared,
             List<StoredChange> changes) {
         ReplicaMeta meta = next(generation, present, after);
-        return new Step(meta, after, store -> store.write(meta, clears, changes));
+        return new Step(meta, after, store -> store.write(meta, cleared, changes));
     }
 
     private void install() {
@@ -100,6 +105,14 @@ final class ReplicaModel {
                 .count();
         return new ReplicaMeta(
                 partition, generation, present, 1, new LogPosition(1, index), index, Math.toIntExact(remembered));
+    }
+
+    private KeyRanges randomRanges() {
+        return new KeyRanges(Stream.generate(() -> randomKey().key())
+                .limit(1 + random.nextInt(4))
+                .distinct()
+                .sorted()
+                .toList());
     }
 
     private SpaceKey randomKey() {

@@ -6,6 +6,7 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
@@ -25,6 +26,9 @@ import java.util.function.Predicate;
  * the caller must then discard the keyspace.
  */
 public final class Interpreter {
+
+    /** Deletes a database's keys in one partition. Only a gateway sends it, because ALLOW_FLUSH is its setting. */
+    public static final Unit FLUSH = Unit.of(new Arguments(List.of(Bytes.utf8("FLUSHDB"))));
 
     /** The work that a script is charged for a command, in addition to the bytes that the command touches. */
     private static final int CALL_WORK = 40;
@@ -57,11 +61,20 @@ public final class Interpreter {
     public Reply run(Unit unit) {
         Reply reply = unit.isTransaction()
                 ? transaction(unit)
-                : direct(unit.commands().getFirst());
+                : unit.equals(FLUSH) ? flush() : direct(unit.commands().getFirst());
         if (Reply.size(reply) > Budget.MAX_READ_BYTES + (long) Budget.MAX_KEYS * Reply.HEADER_BYTES) {
             keyspace.budget().exceed("the reply has more than " + Budget.MAX_READ_BYTES + " bytes");
         }
         return keyspace.budget().isExceeded() ? keyspace.budget().failure() : reply;
+    }
+
+    private Reply flush() {
+        if (!Databases.mayFlush(database, scope.permissions())) {
+            keyspace.context().environment().denied(scope.user(), "FLUSHDB");
+            return Errors.notAllowed("FLUSHDB").reply();
+        }
+        keyspace.clear(scope.isInPartition());
+        return Reply.OK;
     }
 
     private Reply transaction(Unit unit) {

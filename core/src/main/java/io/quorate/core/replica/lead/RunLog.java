@@ -9,6 +9,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Errors;
@@ -116,6 +117,10 @@ final class RunLog {
 
     /** Adds the reply of a unit together with its changes and messages, all in one entry. */
     void add(Reply reply, Keyspace keyspace, RunView view) {
+        if (!keyspace.cleared().isEmpty()) {
+            clear(reply, keyspace.cleared());
+            return;
+        }
         List<Command> writes = new ArrayList<>(2);
         boolean conflicts = false;
         for (Keyspace.Cell cell : keyspace.cells()) {
@@ -153,6 +158,17 @@ final class RunLog {
         changedBytes += keyspace.changedBytes();
     }
 
+    /** Logs a clear in an entry that changes no other key. */
+    private void clear(Reply reply, KeyRanges keys) {
+        record(changed);
+        batch.close();
+        batch.add(new Change.Clear(keys));
+        add(reply);
+        changed = replies.size();
+        record(changed);
+        batch.close();
+    }
+
     private Optional<Publication.Predecessor> predecessor() {
         return request.after().filter(after -> publishedIndex == 0 && after.partition() != request.partition());
     }
@@ -162,7 +178,9 @@ final class RunLog {
         if (!request.isRetry()) {
             record(changed);
         } else if (!isLast && recorded < request.units().size()) {
-            if (batch.changes(Space.IDEMPOTENCY, recordId())) {
+            // Changes without a record are in the open entry, which must get the record too.
+            if (changed == recorded
+                    && (batch.changes(Space.IDEMPOTENCY, recordId()) || !batch.hasRoomFor(1, replyBytes))) {
                 batch.close();
             }
             isLast = true;

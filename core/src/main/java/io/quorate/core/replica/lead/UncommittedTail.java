@@ -5,8 +5,11 @@ import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.table.Lookup;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +24,8 @@ final class UncommittedTail {
     private final Map<Bytes, Version> ids = new HashMap<>();
     private int idempotencyRecords;
 
-    /** The index of the last uncommitted entry that cleared all keys; 0 for none. */
-    private long cleared;
+    /** The uncommitted clears, oldest first. */
+    private final Deque<KeyRanges> clears = new ArrayDeque<>();
 
     void add(long index, Change change) {
         idempotencyRecords += idempotencyRecords(change);
@@ -33,9 +36,9 @@ final class UncommittedTail {
             case Change.RecordOutcome remember ->
                 put(Space.IDEMPOTENCY, remember.id(), index, Optional.of(remember.record()));
             case Change.RenewSession renew -> put(Space.IDEMPOTENCY, renew.id(), index, Optional.of(renew.record()));
-            case Change.Clear _ -> {
-                keys.clear();
-                cleared = index;
+            case Change.Clear(KeyRanges cleared) -> {
+                keys.keySet().removeIf(cleared::contains);
+                clears.addLast(cleared);
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
@@ -62,7 +65,7 @@ final class UncommittedTail {
                 case Change.Expire expire -> remove(expire.space(), expire.key(), entry.index());
                 case Change.RecordOutcome remember -> remove(Space.IDEMPOTENCY, remember.id(), entry.index());
                 case Change.RenewSession renew -> remove(Space.IDEMPOTENCY, renew.id(), entry.index());
-                case Change.Clear _ -> cleared = cleared == entry.index() ? 0 : cleared;
+                case Change.Clear _ -> clears.removeFirst();
                 case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
             }
         }
@@ -88,10 +91,14 @@ final class UncommittedTail {
         return idempotencyRecords;
     }
 
+    private boolean isCleared(Bytes key) {
+        return !clears.isEmpty() && clears.stream().anyMatch(cleared -> cleared.contains(key));
+    }
+
     Lookup lookup(Space space, Bytes key) {
         Version version = versions(space).get(key);
         if (version == null) {
-            return space == Space.KEYS && cleared > 0 ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
+            return space == Space.KEYS && isCleared(key) ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
         }
         return version.record().<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT);
     }

@@ -10,6 +10,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
@@ -148,7 +149,7 @@ final class Watches {
         long index = watch.examinedIndex();
         while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
             Entry entry = replica.log().entryAt(index + 1);
-            if (context.rules.endsWatches(entry)) {
+            if (context.rules.endsWatches(entry) && clearsAny(entry, request.prefix())) {
                 cleared(watch, changes, index);
                 return Optional.empty();
             }
@@ -163,8 +164,13 @@ final class Watches {
         return Optional.empty();
     }
 
+    private static boolean clearsAny(Entry entry, Bytes prefix) {
+        return entry.changes().stream()
+                .anyMatch(change -> change instanceof Change.Clear(KeyRanges keys) && keys.overlaps(prefix));
+    }
+
     /**
-     * Ends the watch at an entry that cleared all keys without listing them. The client first receives the earlier
+     * Ends the watch at an entry that cleared keys without listing them. The client first receives the earlier
      * changes, and must then re-read the keys.
      */
     private void cleared(Waiting watch, List<KeyChange> before, long index) {
@@ -172,7 +178,7 @@ final class Watches {
             reject(
                     watch.origin(),
                     Problem.POSITION_GONE,
-                    "all keys of partition %d were flushed at entry %d, and the position is before it"
+                    "keys of partition %d were flushed at entry %d, and the position is before it"
                             .formatted(replica.partition, index + 1));
         } else {
             respond(watch.origin(), before, index);

@@ -6,6 +6,7 @@ import io.quorate.api.ItemResult;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import java.util.List;
 
@@ -35,7 +36,8 @@ public final class EntrySizes {
             case Change.RecordOutcome remember -> of(remember.id(), remember.record());
             case Change.RenewSession renew -> of(renew.id(), renew.record());
             case Change.Publish publish -> OBJECT_BYTES + publish.publication().bytes();
-            case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _ -> OBJECT_BYTES;
+            case Change.Clear(KeyRanges keys) -> OBJECT_BYTES + keys.bytes();
+            case Change.Barrier _, Change.Checksum _, Change.Time _ -> OBJECT_BYTES;
         };
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.core.replica.table;
 
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
 import java.util.ArrayList;
@@ -20,9 +21,14 @@ public final class FrozenTable {
         return new FrozenTable(new MemTable(0));
     }
 
-    /** Whether the store must remove all client keys before it writes the changes. */
+    /** The client keys that the store must remove before it writes the changes. */
+    public KeyRanges cleared() {
+        return layer.cleared();
+    }
+
+    /** Whether {@link #cleared} has all keys. */
     public boolean clears() {
-        return layer.clears();
+        return cleared().equals(KeyRanges.ALL);
     }
 
     /** The changes, sorted by space and key, each key once. */

@@ -6,6 +6,7 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
@@ -145,7 +146,7 @@ public final class KeyTable {
                 idempotencyRecords -= IdempotencyIds.isCounted(expire.space(), expire.key()) ? 1 : 0;
                 active.remove(expire.space(), expire.key(), bytes);
             }
-            case Change.Clear _ -> active.clear(bytes);
+            case Change.Clear(KeyRanges keys) -> active.clear(keys, bytes);
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
     }
@@ -194,9 +195,10 @@ public final class KeyTable {
         idempotencyRecords = state.idempotencyRecords();
     }
 
-    /** Whether a clear of all keys has not been flushed yet. */
+    /** Whether a clear has not been flushed yet. */
     public boolean awaitsClearing() {
-        return active.clears() || frozen.stream().anyMatch(FrozenTable::clears);
+        return !active.cleared().isEmpty()
+                || frozen.stream().anyMatch(table -> !table.cleared().isEmpty());
     }
 
     /** How many keys changed since the last {@link #freeze}. */

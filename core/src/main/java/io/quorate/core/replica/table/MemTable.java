@@ -2,6 +2,7 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
@@ -23,7 +24,7 @@ final class MemTable {
     private final long seed;
     private final StateTable idempotencyRecords;
     private StateTable keys;
-    private boolean clears;
+    private KeyRanges cleared = KeyRanges.NONE;
     private long bytes;
 
     /** @param seed see {@link Bytes#hash(long)} */
@@ -41,10 +42,11 @@ final class MemTable {
     }
 
     /** Returns the key's state, or null if older tables or the store must be consulted. */
-    @Nullable Lookup get(Space space, Bytes key) {
+    @Nullable
+    Lookup get(Space space, Bytes key) {
         ByteBuffer state = of(space).get(key);
         if (state == null) {
-            return clears && space == Space.KEYS ? Lookup.Absent.ABSENT : null;
+            return space == Space.KEYS && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
         }
         return lookup(state);
     }
@@ -68,16 +70,16 @@ final class MemTable {
         bytes += sizeBytes;
     }
 
-    /** Removes all clients' keys, including those in older tables and in the store. */
-    void clear(long sizeBytes) {
-        keys = new StateTable(seed);
-        clears = true;
+    /** Removes clients' keys, including those in older tables and in the store. */
+    void clear(KeyRanges ranges, long sizeBytes) {
+        keys = ranges.equals(KeyRanges.ALL) ? new StateTable(seed) : copyOfKeys(key -> !ranges.contains(key));
+        cleared = cleared.union(ranges);
         bytes += sizeBytes;
     }
 
-    /** Whether the clients' keys in older tables and in the store have been removed. */
-    boolean clears() {
-        return clears;
+    /** The clients' keys that have been removed from older tables and from the store. */
+    KeyRanges cleared() {
+        return cleared;
     }
 
     /** Visits the matching keys in no particular order. */
@@ -92,10 +94,16 @@ final class MemTable {
     /** A copy with the clients' keys that begin with the prefix. */
     MemTable startingWith(Bytes prefix) {
         MemTable copy = new MemTable(seed);
-        copy.clears = clears;
+        copy.cleared = cleared;
+        copy.keys = copyOfKeys(key -> key.startsWith(prefix));
+        return copy;
+    }
+
+    private StateTable copyOfKeys(Predicate<Bytes> wanted) {
+        StateTable copy = new StateTable(seed);
         keys.forEach((key, state) -> {
-            if (key.startsWith(prefix)) {
-                copy.keys.put(key, state);
+            if (wanted.test(key)) {
+                copy.put(key, state);
             }
         });
         return copy;
@@ -106,7 +114,7 @@ final class MemTable {
     }
 
     boolean isEmpty() {
-        return !clears && keys.size() == 0 && idempotencyRecords.size() == 0;
+        return cleared.isEmpty() && keys.size() == 0 && idempotencyRecords.size() == 0;
     }
 
     /** An estimate; a key is counted again each time it changes. */

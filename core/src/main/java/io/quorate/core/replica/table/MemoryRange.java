@@ -3,6 +3,7 @@ package io.quorate.core.replica.table;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ public final class MemoryRange {
     /** The memory tables, oldest first. */
     private final List<MemTable> layers;
 
-    private final boolean hidesStore;
+    /** The keys whose records in the store are obsolete. */
+    private final KeyRanges hidden;
 
     /**
      * @param active the active table's keys with the prefix
@@ -43,7 +45,9 @@ public final class MemoryRange {
         this.logTimeMillis = logTimeMillis;
         this.layers = Stream.concat(frozen.stream().map(FrozenTable::layer), Stream.of(active))
                 .toList();
-        this.hidesStore = hidesStore || layers.stream().anyMatch(MemTable::clears);
+        this.hidden = layers.stream()
+                .map(MemTable::cleared)
+                .reduce(hidesStore ? KeyRanges.ALL : KeyRanges.NONE, KeyRanges::union);
     }
 
     /** Reads a page. The range must cover the request's prefix. */
@@ -53,8 +57,9 @@ public final class MemoryRange {
         Bytes from = request.start();
         boolean last = false;
         while (!last) {
-            List<KeyedRecord> chunk =
-                    hidesStore ? List.of() : stored.recordsFrom(from, Math.min(MAX_CHUNK, request.limit() + 1));
+            List<KeyedRecord> chunk = hidden.skip(from)
+                    .map(start -> stored.recordsFrom(start, Math.min(MAX_CHUNK, request.limit() + 1)))
+                    .orElse(List.of());
             last = chunk.isEmpty() || !isWanted(request, chunk.getLast().key());
             Map<Bytes, Lookup> merged = last
                     ? memory.tailMap(from, true)
@@ -68,10 +73,10 @@ public final class MemoryRange {
         return page.build(Optional.empty());
     }
 
-    /** Adds keys to the page; returns the key where the next page begins, if this one is full. */
+    /** Adds keys to the page; returns the key where the next page begins, if this one has ended. */
     private static Optional<Bytes> fill(PageBuilder page, Map<Bytes, Lookup> keys) {
         for (Map.Entry<Bytes, Lookup> each : keys.entrySet()) {
-            if (page.isFull()) {
+            if (page.endsBefore(each.getKey(), each.getValue())) {
                 return Optional.of(each.getKey());
             }
             page.examine(each.getKey(), each.getValue());
@@ -79,10 +84,10 @@ public final class MemoryRange {
         return Optional.empty();
     }
 
-    private static Map<Bytes, Lookup> overlay(ScanRequest request, List<KeyedRecord> chunk, Map<Bytes, Lookup> memory) {
+    private Map<Bytes, Lookup> overlay(ScanRequest request, List<KeyedRecord> chunk, Map<Bytes, Lookup> memory) {
         Map<Bytes, Lookup> merged = new TreeMap<>();
         for (KeyedRecord stored : chunk) {
-            if (isWanted(request, stored.key())) {
+            if (isWanted(request, stored.key()) && !hidden.contains(stored.key())) {
                 merged.put(stored.key(), new Lookup.Found(stored.record()));
             }
         }
@@ -93,9 +98,7 @@ public final class MemoryRange {
     private NavigableMap<Bytes, Lookup> memory(ScanRequest request) {
         NavigableMap<Bytes, Lookup> known = new TreeMap<>();
         for (MemTable layer : layers) {
-            if (layer.clears()) {
-                known.clear();
-            }
+            known.keySet().removeIf(layer.cleared()::contains);
             layer.forEach(Space.KEYS, key -> isWanted(request, key), known::put);
         }
         return known;

@@ -6,6 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.redis.Databases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,18 @@ final class PageBuilder {
         this.logTimeMillis = logTimeMillis;
     }
 
-    boolean isFull() {
+    /**
+     * Whether the key belongs to the next page. The marker of a Redis database always starts a page, so that a scan of
+     * database 0 can skip that database.
+     */
+    boolean endsBefore(Bytes key, Lookup state) {
+        return isFull()
+                || (state instanceof Lookup.Found(Record record)
+                        && Databases.isMarker(record.value())
+                        && !key.equals(request.start()));
+    }
+
+    private boolean isFull() {
         return count >= request.limit()
                 || bytes >= request.maxBytes()
                 || examined >= MAX_EXAMINED

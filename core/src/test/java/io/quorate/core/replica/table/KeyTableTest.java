@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.ByteWriter;
@@ -66,8 +67,8 @@ final class KeyTableTest {
         assertThat(table.lookup(Space.IDEMPOTENCY, key("a"))).isEqualTo(found("a"));
 
         FrozenTable clearing = table.freeze();
-        assertThat(first.clears()).isFalse();
-        assertThat(clearing.clears()).isTrue();
+        assertThat(first.cleared()).isEqualTo(KeyRanges.NONE);
+        assertThat(clearing.cleared()).isEqualTo(KeyRanges.ALL);
         assertThat(clearing.sorted()).hasSize(1);
         table.flushed(first);
         table.flushed(clearing);

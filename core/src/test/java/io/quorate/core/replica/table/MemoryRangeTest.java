@@ -16,6 +16,7 @@ import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.Entries;
 import io.quorate.core.wire.ByteWriter;
@@ -41,9 +42,7 @@ final class MemoryRangeTest {
     }
 
     private void toStore(FrozenTable frozen) {
-        if (frozen.clears()) {
-            store.clear();
-        }
+        store.keySet().removeIf(frozen.cleared()::contains);
         frozen.sorted().stream()
                 .filter(change -> change.space() == Space.KEYS)
                 .forEach(change -> change.record()
@@ -173,7 +172,16 @@ final class MemoryRangeTest {
         NavigableMap<Bytes, String> model = new TreeMap<>();
         for (int step = 0; step < 400; step++) {
             String name = (random.nextBoolean() ? "a/" : "b/") + random.nextInt(40);
-            switch (random.nextInt(60) == 0 ? -1 : random.nextInt(12)) {
+            switch (random.nextInt(60) == 0 ? -1 : random.nextInt(14)) {
+                case 12 -> {
+                    Bytes start = key(name);
+                    Bytes end = key(name.substring(0, 2) + "9".repeat(1 + random.nextInt(2)) + "~");
+                    boolean isInverted = random.nextInt(4) == 0;
+                    KeyRanges range = new KeyRanges(List.of(start, end));
+                    apply(new Change.Clear(isInverted ? range.complement() : range));
+                    model.keySet().removeIf(key -> isInverted != (key.compareTo(start) >= 0 && key.compareTo(end) < 0));
+                }
+                case 13 -> table.evictOldest();
                 case -1 -> {
                     apply(new Change.Clear());
                     model.clear();
@@ -189,11 +197,35 @@ final class MemoryRangeTest {
                     model.put(key(name), "v" + step);
                 }
             }
-            if (step % 10 == 0) {
+            Bytes probed = key((random.nextBoolean() ? "a/" : "b/") + random.nextInt(40));
+            assertThat(read(probed).map(record -> record.value().bytes().toString()))
+                    .isEqualTo(Optional.ofNullable(model.get(probed)));
+            if (step % 3 == 0) {
                 String prefix = List.of("", "a/", "b/", "a/1", "c").get(random.nextInt(5));
                 assertThat(inPages(prefix, 1 + random.nextInt(7))).isEqualTo(startingWith(model, prefix));
             }
         }
+    }
+
+    private Optional<Record> read(Bytes key) {
+        return switch (table.lookup(Space.KEYS, key)) {
+            case Lookup.Found(Record record) -> Optional.of(record);
+            case Lookup.Absent _ -> Optional.empty();
+            case Lookup.NotInMemory _ -> Optional.ofNullable(store.get(key));
+        };
+    }
+
+    @Test
+    void aClearedRangeOfTheStoreIsSkipped() {
+        for (int i = 0; i < 100; i++) {
+            apply(put("b" + i, "1"));
+        }
+        apply(put("a", "1"), put("c", "1"));
+        toStore(table.freeze());
+        apply(new Change.Clear(new KeyRanges(List.of(key("b"), key("c")))));
+        apply(put("b7", "2"));
+        assertThat(keys("", "")).containsExactly("a=1", "b7=2", "c=1");
+        assertThat(storeReads).isEqualTo(3);
     }
 
     private void flushOldest() {

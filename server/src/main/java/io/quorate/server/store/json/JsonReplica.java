@@ -3,6 +3,7 @@ package io.quorate.server.store.json;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.ReplicaMeta;
@@ -72,8 +73,8 @@ final class JsonReplica {
         return Optional.ofNullable(meta);
     }
 
-    /** Writes a batch, deleting all other client keys if {@code clears}. Returns false for a stale generation. */
-    synchronized boolean write(ReplicaMeta next, boolean clears, List<StoredChange> changes) throws IOException {
+    /** Writes a batch, after deleting the cleared client keys. Returns false for a stale generation. */
+    synchronized boolean write(ReplicaMeta next, KeyRanges cleared, List<StoredChange> changes) throws IOException {
         if (!GenerationRule.accepts(meta, next)) {
             return false;
         }
@@ -81,7 +82,7 @@ final class JsonReplica {
         if (current != null && GenerationRule.replaces(current, next)) {
             delete(next.present() ? ReplicaMeta.dropped(partition, current.generation(), next.term()) : next);
         }
-        List<StoredChange> ofKeys = clears ? withAllOthersDeleted(of(Space.KEYS, changes)) : of(Space.KEYS, changes);
+        List<StoredChange> ofKeys = withDeletions(cleared, of(Space.KEYS, changes));
         for (int from = 0; from < ofKeys.size(); from += CHUNK) {
             writeFiles(ofKeys.subList(from, Math.min(ofKeys.size(), from + CHUNK)));
         }
@@ -94,9 +95,14 @@ final class JsonReplica {
         return changes.stream().filter(change -> change.space() == space).toList();
     }
 
-    private List<StoredChange> withAllOthersDeleted(List<StoredChange> changes) {
+    private List<StoredChange> withDeletions(KeyRanges cleared, List<StoredChange> changes) {
+        if (cleared.isEmpty()) {
+            return changes;
+        }
         NavigableMap<Bytes, StoredChange> byKey = new TreeMap<>();
-        files.keys().forEach(key -> byKey.put(key, new StoredChange(Space.KEYS, key, Optional.empty())));
+        files.keys().stream()
+                .filter(cleared::contains)
+                .forEach(key -> byKey.put(key, new StoredChange(Space.KEYS, key, Optional.empty())));
         changes.forEach(change -> byKey.put(change.key(), change));
         return List.copyOf(byKey.values());
     }

@@ -3,6 +3,7 @@ package io.quorate.server.store.json;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
@@ -86,9 +87,9 @@ public final class JsonStore implements KeyValueStore {
     }
 
     @Override
-    public void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
         GenerationRule.checkBatch(meta, changes.size());
-        guarded("writing", () -> replica(meta.partition()).write(meta, clears, changes));
+        guarded("writing", () -> replica(meta.partition()).write(meta, cleared, changes));
     }
 
     @Override

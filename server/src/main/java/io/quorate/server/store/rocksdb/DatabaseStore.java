@@ -3,6 +3,7 @@ package io.quorate.server.store.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
@@ -44,7 +45,9 @@ final class DatabaseStore implements KeyValueStore {
     private final RocksDatabase database;
     private final RocksReplicas replicas;
     private final RocksExpiries expiries;
-    private final AtomicBoolean cleared = new AtomicBoolean();
+
+    /** The {@link DataKeys} that have been cleared since the last sync. */
+    private final AtomicReference<KeyRanges> uncompacted = new AtomicReference<>(KeyRanges.NONE);
 
     private DatabaseStore(RocksDatabase database, RocksReplicas replicas) {
         this.database = database;
@@ -81,7 +84,7 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     @Override
-    public void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
         GenerationRule.checkBatch(meta, changes.size());
         int expectedBytes = Math.min(MAX_EXPECTED_BYTES, BYTES_PER_CHANGE * (changes.size() + 1));
         try (var _ = database.enter();
@@ -92,15 +95,36 @@ final class DatabaseStore implements KeyValueStore {
                     return;
                 }
                 ReplicaState next = replicas.nextState(current, meta);
-                if (clears) {
-                    batch.deleteKeys(meta.partition(), next.keyGeneration());
-                }
+                KeyRanges deleted = dataKeys(next, cleared);
+                deleted.ranges()
+                        .forEach(range -> batch.deleteKeys(
+                                range.start().toArray(),
+                                range.end().orElseThrow().toArray()));
                 changes.forEach(change -> add(batch, next, change));
                 replicas.change(batch, current, next);
-                cleared.compareAndSet(false, clears);
+                if (!deleted.isEmpty()) {
+                    uncompacted.accumulateAndGet(deleted, DatabaseStore::span);
+                }
                 expiries.purgeStale(next, changes.size());
             }
         }
+    }
+
+    /** Translates a replica's client keys to {@link DataKeys}. Every range of the result has an end. */
+    private static KeyRanges dataKeys(ReplicaState state, KeyRanges keys) {
+        int partition = state.meta().partition();
+        List<Bytes> bounds = new ArrayList<>();
+        keys.bounds().forEach(bound -> bounds.add(Bytes.wrap(DataKeys.of(partition, state.keyGeneration(), bound))));
+        if (bounds.size() % 2 == 1) {
+            bounds.add(Bytes.wrap(DataKeys.end(partition, state.keyGeneration())));
+        }
+        return new KeyRanges(bounds);
+    }
+
+    /** Returns the smallest single range that covers both sets. */
+    private static KeyRanges span(KeyRanges one, KeyRanges other) {
+        List<Bytes> bounds = one.union(other).bounds();
+        return new KeyRanges(List.of(bounds.getFirst(), bounds.getLast()));
     }
 
     private static void add(RocksBatch batch, ReplicaState state, StoredChange change) {
@@ -114,15 +138,17 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** Also compacts after a replica was cleared, because RocksDB would not reclaim that space promptly. */
+    /** Also compacts the ranges that were cleared, because RocksDB would not reclaim that space promptly. */
     @Override
     public void sync() {
         try (var _ = database.enter()) {
-            boolean hasSpaceToFree = cleared.getAndSet(false);
+            KeyRanges cleared = uncompacted.getAndSet(KeyRanges.NONE);
             replicas.flush();
-            if (hasSpaceToFree) {
-                database.compact(RocksFamily.DATA);
-            }
+            cleared.ranges()
+                    .forEach(range -> database.compact(
+                            RocksFamily.DATA,
+                            range.start().toArray(),
+                            range.end().orElseThrow().toArray()));
         }
     }
 

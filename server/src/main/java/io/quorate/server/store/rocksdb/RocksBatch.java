@@ -35,20 +35,18 @@ final class RocksBatch implements AutoCloseable {
         delete(RocksFamily.of(at.space()), DataKeys.of(partition, keyGeneration, at.key()));
     }
 
-    /** Deletes all client keys; see {@link #deleteRecord}. */
-    void deleteKeys(int partition, int keyGeneration) {
-        deleteAll(RocksFamily.DATA, partition, keyGeneration);
+    /** Deletes the client keys between two {@link DataKeys}; see {@link #deleteRecord}. */
+    void deleteKeys(byte[] begin, byte[] end) {
+        deleteRange(RocksFamily.DATA, begin, end);
     }
 
     void deleteGeneration(int partition, int keyGeneration) {
         for (RocksFamily family : RocksFamily.GENERATIONS) {
-            deleteAll(family, partition, keyGeneration);
+            deleteRange(family, DataKeys.begin(partition, keyGeneration), DataKeys.end(partition, keyGeneration));
         }
     }
 
-    private void deleteAll(RocksFamily family, int partition, int keyGeneration) {
-        byte[] begin = DataKeys.begin(partition, keyGeneration);
-        byte[] end = DataKeys.end(partition, keyGeneration);
+    private void deleteRange(RocksFamily family, byte[] begin, byte[] end) {
         try {
             content.deleteRange(database.handle(family), begin, end);
         } catch (RocksDBException e) {

@@ -206,10 +206,10 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** Compacts a column family concurrently with reads and writes. Best effort: it may fail on a full disk. */
-    void compact(RocksFamily family) {
+    /** Compacts a key range concurrently with reads and writes. Best effort: it may fail on a full disk. */
+    void compact(RocksFamily family, byte[] from, byte[] end) {
         try (CompactRangeOptions concurrent = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
-            db.compactRange(handle(family), null, null, concurrent);
+            db.compactRange(handle(family), from, end, concurrent);
         } catch (RocksDBException e) {
             LOG.warn(
                     "Compaction of {} failed, so the space of deleted keys was not reclaimed: {}",

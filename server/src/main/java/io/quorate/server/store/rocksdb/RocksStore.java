@@ -3,6 +3,7 @@ package io.quorate.server.store.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.Expiries;
@@ -236,8 +237,8 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
-    public void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
-        of(meta.partition()).write(meta, clears, changes);
+    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
+        of(meta.partition()).write(meta, cleared, changes);
     }
 
     @Override

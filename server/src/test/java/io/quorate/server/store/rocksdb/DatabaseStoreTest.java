@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.SnapshotSink;
@@ -77,7 +78,7 @@ class DatabaseStoreTest {
         }
         assertThat(store.property("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
 
-        store.write(meta(5, 0, 5), true, List.of(put("new", record(5, "stays"))));
+        store.write(meta(5, 0, 5), KeyRanges.ALL, List.of(put("new", record(5, "stays"))));
         store.sync();
 
         assertThat(store.property("rocksdb.total-sst-files-size")).isLessThan(100_000);
