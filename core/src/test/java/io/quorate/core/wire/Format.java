@@ -55,7 +55,10 @@ record Format<T>(
             MessageCodecV1::decode);
 
     static List<Format<?>> all() {
-        return List.of(RECORDS, SNAPSHOT_CHUNKS, LOG_RECORDS, IDEMPOTENCY_RECORDS, SESSIONS, MESSAGES);
+        List<Format<?>> all = new ArrayList<>(
+                List.of(RECORDS, SNAPSHOT_CHUNKS, LOG_RECORDS, IDEMPOTENCY_RECORDS, SESSIONS, MESSAGES));
+        all.addAll(RedisSamples.formats());
+        return all;
     }
 
     T next(RandomValues values) {

@@ -23,6 +23,8 @@ import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -59,6 +61,8 @@ class SampleCoverageTest {
                 ScanOutcome.class,
                 WatchOutcome.class,
                 KeyChange.class,
+                RunOutcome.class,
+                Reply.class,
                 LogRecord.class,
                 Change.class);
     }

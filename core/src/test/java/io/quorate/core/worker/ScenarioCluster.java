@@ -238,6 +238,27 @@ final class ScenarioCluster {
         return steps > 0;
     }
 
+    /** Loses the entries after that index in all appends that are in flight. */
+    void truncateAppends(long lastIndex) {
+        held.replaceAll(sent -> {
+            if (!(sent.message() instanceof Message.ReplicationRequests batch
+                    && batch.requests().getFirst() instanceof Replication.Append append)) {
+                return sent;
+            }
+            var entries = append.entries().stream()
+                    .filter(entry -> entry.index() <= lastIndex)
+                    .toList();
+            var shorter = new Replication.Append(
+                    append.partition(),
+                    append.term(),
+                    append.leader(),
+                    append.previous(),
+                    append.commitIndex(),
+                    entries);
+            return new Sent(sent.from(), sent.to(), new Message.ReplicationRequests(List.of(shorter)));
+        });
+    }
+
     /** Redelivers, in order, all messages or all snapshots from one worker to another. */
     void repeat(String from, String to, boolean snapshotsOnly) {
         List.copyOf(delivered).stream()

@@ -1,0 +1,142 @@
+package io.quorate.core.wire;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.LogRecord;
+import io.quorate.core.log.Publication;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ForwardedReply;
+import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.message.Message;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.SlotRecord;
+import io.quorate.core.redis.Unit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The formats of Redis commands at the leader. */
+final class RedisSamples {
+
+    private static final Bytes KEY = Bytes.utf8("key");
+    private static final Optional<Publication.Predecessor> AFTER = Optional.of(new Publication.Predecessor(5, 300));
+
+    private static final List<Reply> REPLIES = List.of(
+            Reply.OK,
+            new Reply.Failure("ERR no"),
+            new Reply.Int(-7),
+            new Reply.Bulk(KEY),
+            new Reply.Verbatim("é"),
+            Reply.NULL,
+            new Reply.NullArray(),
+            new Reply.Bool(true),
+            new Reply.Real("1.5"),
+            new Reply.BigNumber("99999999999999999999"),
+            new Reply.Array(List.of(Reply.ONE, new Reply.Array(List.of()))),
+            new Reply.Members(List.of(Reply.ZERO)),
+            new Reply.Push(List.of(Reply.NULL)),
+            new Reply.Pairs(List.of(Map.entry(Reply.OK, Reply.ONE))));
+
+    private RedisSamples() {}
+
+    static List<Format<?>> formats() {
+        Map<String, Message> messages = messages();
+        return List.of(
+                new Format<>(
+                        "redis-message",
+                        messages,
+                        values -> List.copyOf(messages.values()).get(values.below(messages.size())),
+                        MessageCodecV1::encode,
+                        MessageCodecV1::decode),
+                new Format<>(
+                        "redis-log-record",
+                        Map.of("publish", published(KEY, true)),
+                        values -> published(values.key(), values.anyBoolean()),
+                        LogRecordCodecV1::encode,
+                        LogRecordCodecV1::decode),
+                new Format<>(
+                        "slot-record",
+                        Map.of("all-types", new SlotRecord(900, true, REPLIES)),
+                        values -> new SlotRecord(
+                                values.below(1 << 30),
+                                values.anyBoolean(),
+                                REPLIES.subList(values.below(REPLIES.size()), REPLIES.size())),
+                        RunCodecV1::encode,
+                        RunCodecV1::decodeSlot),
+                new Format<>(
+                        "notification-setting",
+                        Map.of("expired", new KeyspaceEvents("gxE", 1_700_000_000_000L)),
+                        values -> new KeyspaceEvents("K", values.below(1 << 30)),
+                        RunCodecV1::encode,
+                        RunCodecV1::decodeEvents));
+    }
+
+    private static LogRecord published(Bytes message, boolean isShard) {
+        Value slot = Value.raw(RunCodecV1.encode(new SlotRecord(1, false, List.of(Reply.ONE))), "");
+        List<Change> changes = List.of(
+                new Change.Publish(new Publication(KEY, message, isShard, AFTER)),
+                new Change.Publish(new Publication(Bytes.EMPTY, Bytes.EMPTY, false, Optional.empty())),
+                new Change.RenewSession(
+                        IdempotencyIds.ofSlot(-2, 3, 4), new Record(slot, new Revision(2, 9), 1_000, 601_000, "")));
+        return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
+    }
+
+    private static Map<String, Message> messages() {
+        Arguments get = new Arguments(List.of(Bytes.utf8("GET"), KEY));
+        List<Unit> units = List.of(Unit.of(get), new Unit(List.of(get, get), true, Map.of(KEY, new Revision(2, 9))));
+        List<RunRequest.Script> scripts = List.of(
+                new RunRequest.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1"))),
+                new RunRequest.Script(Bytes.utf8("b2"), Optional.empty()));
+        Map<String, Message> samples = new LinkedHashMap<>();
+        samples.put(
+                "read",
+                forward(new RunRequest(
+                        3,
+                        16,
+                        0,
+                        1 << 20,
+                        false,
+                        List.of(Unit.of(get)),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty())));
+        samples.put(
+                "retry",
+                forward(new RunRequest(
+                        3,
+                        16,
+                        255,
+                        1_000,
+                        true,
+                        units,
+                        scripts,
+                        AFTER,
+                        Optional.of(new RunRequest.Attempt(-2, 3, 900, true)))));
+        samples.put("done", reply(new RunOutcome.Done(REPLIES, 2, 300, true)));
+        samples.put("not-served", reply(new RunOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
+        samples.put("unknown", reply(new RunOutcome.Unknown()));
+        samples.put("script-missing", reply(new RunOutcome.ScriptMissing()));
+        return samples;
+    }
+
+    private static Message forward(RunRequest request) {
+        return new Message.Forward(
+                new ForwardedRequest(77, request.partition(), 30_000, 12, new ClientRequest.Run(request)));
+    }
+
+    private static Message reply(RunOutcome outcome) {
+        return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Ran(outcome)));
+    }
+}

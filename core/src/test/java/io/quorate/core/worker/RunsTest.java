@@ -1,0 +1,267 @@
+package io.quorate.core.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Publication;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.Unit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Redis requests that the gateway w3 sends to the leader w1. */
+class RunsTest {
+
+    private static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
+
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
+    private final List<Long> scriptRuns = new ArrayList<>();
+    private long requestId = 1_000;
+
+    /** A script that uses its whole budget. */
+    private final class Endless implements ScriptEngine.Program, RedisEnvironment {
+        @Override
+        public Optional<ScriptEngine.Program> program(RunRequest.Script wanted) {
+            return wanted.source().map(_ -> this);
+        }
+
+        @Override
+        public Bytes sha1() {
+            return Bytes.utf8("endless");
+        }
+
+        @Override
+        public Bytes source() {
+            return sha1();
+        }
+
+        @Override
+        public Reply run(List<Bytes> keys, List<Bytes> arguments, ScriptEngine.Host host) {
+            scriptRuns.add(cluster.now().monotonicNanos());
+            host.call(command("SET a changed").words());
+            host.budget().charge(Long.MAX_VALUE);
+            return Reply.OK;
+        }
+    }
+
+    @BeforeEach
+    void w1Leads() {
+        run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
+        cluster.all()
+                .forEach(worker -> worker.act(core -> {
+                    core.level(FeatureLevel.CURRENT);
+                    core.attach(new Endless());
+                }));
+    }
+
+    @Test
+    void writesOfDifferentKeysShareAnEntry() {
+        assertThat(call("SET a 1", "SET b 2", "GET a")).containsExactly("OK", "OK", "1");
+        run("expect w1 entry 2 put,put,renewsession", "expect w1 entry 3 none");
+    }
+
+    @Test
+    void eachVersionOfAKeyHasItsOwnEntry() {
+        assertThat(call("INCR a", "INCR a")).containsExactly("1", "2");
+        run("expect w1 entry 2 put,renewsession", "expect w1 entry 3 put,renewsession", "expect w1 remembered 0");
+    }
+
+    @Test
+    void aRequestThatChangesNothingLogsNothing() {
+        assertThat(call("DEL a", "SET a 1 XX")).containsExactly("0", "nil");
+        run("expect w1 entry 2 none");
+    }
+
+    @Test
+    void aRetryAtTheNextLeaderReplaysTheEntriesThatSurvived() {
+        call("SET a 0");
+        send("INCR a", "GET a", "INCR a", "SET b 1", "INCR a");
+        run("deliver w3 w1", "sync w1");
+        cluster.truncateAppends(4);
+        run("deliver w1 w2", "sync w2", "expect w2 entry 4 put,put,renewsession", "expect w2 entry 5 none");
+        failOver();
+        assertThat(replies()).containsExactly("1", "1", "2", "OK");
+        assertThat(call("INCR a")).containsExactly("3");
+    }
+
+    @Test
+    void aRetryWhoseFirstAttemptWasLostIsAppliedOnce() {
+        send("INCR a");
+        run("deliver w3 w1");
+        failOver();
+        assertThat(replies()).containsExactly("1");
+    }
+
+    @Test
+    void aDelayedAttemptDoesNotTakeALockThatItsRetryFoundTaken() {
+        call("SET lock other");
+        send("SET lock mine NX");
+        run("wait 2100ms", "settle");
+        assertThat(replies()).containsExactly("nil");
+        run("delete lock at w1", "settle", "repeat w3 w1", "settle");
+        assertThat(call("GET lock")).containsExactly("nil");
+    }
+
+    @Test
+    void aDelayedRequestIsRejectedOnceItsSlotHasMovedOn() {
+        call("INCR a");
+        call("INCR a");
+        run("repeat w3 w1", "settle");
+        assertThat(call("GET a")).containsExactly("2");
+    }
+
+    @Test
+    void aWriteWithoutAnyReplyIsUnknownAtItsDeadline() {
+        send("INCR a");
+        run("deliver w3 w1", "crash w1", "wait 31s");
+        assertThat(cluster.response("")).isEqualTo(new ClientReply.Ran(new RunOutcome.Unknown()));
+    }
+
+    @Test
+    void aReadOfAnUncommittedValueWaitsForItsCommit() {
+        call("GET a");
+        run("put a=1 at w1");
+        ClientReply before = cluster.response("");
+        send("GET a");
+        run("deliver");
+        assertThat(cluster.response("")).isSameAs(before);
+        run("settle");
+        assertThat(replies()).containsExactly("1");
+    }
+
+    @Test
+    void aKeyThatChangesWhileItIsLoadedIsReadAgain() {
+        call("MSET a 1 b 1");
+        run("checkpoint w1", "evict w1", "hold w1 loads");
+        send("MGET a b");
+        run("settle", "put a=2 at w1", "settle", "checkpoint w1", "evict w1", "release w1", "settle");
+        assertThat(replies()).containsExactly("2,1");
+    }
+
+    @Test
+    void aDamagedRecordIsNotReadAsAbsent() {
+        call("SET a 5");
+        run("checkpoint w1", "evict w1", "damage w1 a");
+        send("INCR a");
+        run("settle");
+        failOver();
+        assertThat(replies()).containsExactly("6");
+    }
+
+    @Test
+    void aFullDiskRejectsValuesButNotDeletes() {
+        call("SET a 1");
+        cluster.worker("w1").act(core -> core.disk(true, false));
+        assertThat(call("SET b 1", "DEL a"))
+                .satisfiesExactly(
+                        full -> assertThat(full).startsWith("MISCONF"),
+                        deleted -> assertThat(deleted).isEqualTo("1"));
+    }
+
+    @Test
+    void endlessScriptsChangeNothingAndLeaveTimeBetweenThem() {
+        call("SET a 1");
+        for (int i = 0; i < 5; i++) {
+            send("EVALSHA endless 0");
+        }
+        for (int i = 0; i < 10; i++) {
+            run("settle", "wait 10ms");
+        }
+        assertThat(replies()).singleElement().asString().endsWith("nothing was changed");
+        assertThat(scriptRuns).hasSize(5).doesNotHaveDuplicates();
+        assertThat(call("GET a")).containsExactly("1");
+    }
+
+    @Test
+    void theNextLeaderAnnouncesAnExpiredKey() {
+        send(List.of(new KeyspaceEvents("xE", 1).toUnit()));
+        run("settle");
+        call("SET {redis:7}a 1 PX 2000");
+        run("checkpoint w2", "evict w2");
+        failOver();
+        run("wait 2s", "settle", "wait 1s", "settle");
+        assertThat(cluster.worker("w2").disk.entries().values())
+                .flatMap(entry -> entry.changes())
+                .filteredOn(Change.Publish.class::isInstance)
+                .containsExactly(new Change.Publish(new Publication(
+                        Bytes.utf8("__keyevent@7__:expired"), Bytes.utf8("a"), false, Optional.empty())));
+    }
+
+    private void failOver() {
+        run(
+                "crash w1",
+                "fence w2 w3 term 2",
+                "wait 700ms",
+                "settle",
+                "lead w2 term 2",
+                "settle",
+                "wait 100ms",
+                "settle");
+    }
+
+    private void run(String... lines) {
+        Stream.of(lines).forEach(script::run);
+    }
+
+    private static Arguments command(String line) {
+        return new Arguments(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList());
+    }
+
+    private void send(String... commands) {
+        send(Stream.of(commands).map(line -> Unit.of(command(line))).toList());
+    }
+
+    /** The cluster stores the response to a request ID that it did not issue under the empty name. */
+    private void send(List<Unit> units) {
+        String first = units.getFirst().commands().getFirst().word(0);
+        Bytes endless = Bytes.utf8("endless");
+        List<RunRequest.Script> scripts =
+                first.equals("EVALSHA") ? List.of(new RunRequest.Script(endless, Optional.of(endless))) : List.of();
+        var request = new RunRequest(
+                0, 1, 0, 1 << 20, !first.endsWith("GET"), units, scripts, Optional.empty(), Optional.empty());
+        Now now = cluster.now();
+        cluster.worker("w3")
+                .act(core -> core.request(
+                        ++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+    }
+
+    private List<String> call(String... commands) {
+        send(commands);
+        run("settle");
+        return replies();
+    }
+
+    private List<String> replies() {
+        return ((RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome())
+                .replies().stream().map(RunsTest::text).toList();
+    }
+
+    private static String text(Reply reply) {
+        return switch (reply) {
+            case Reply.Simple(String text) -> text;
+            case Reply.Failure(String text) -> text;
+            case Reply.Int(long number) -> Long.toString(number);
+            case Reply.Bulk(Bytes bytes) -> bytes.toString();
+            case Reply.Array(List<Reply> items) ->
+                items.stream().map(RunsTest::text).collect(Collectors.joining(","));
+            default -> "nil";
+        };
+    }
+}
