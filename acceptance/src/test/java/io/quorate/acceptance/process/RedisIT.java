@@ -94,7 +94,7 @@ class RedisIT {
                 assertThat(other.del(prefix + "a", prefix + "b", prefix + "c")).isEqualTo(2);
                 assertThatThrownBy(() -> one.hset(prefix + "h", "f", "v"))
                         .isInstanceOf(JedisDataException.class)
-                        .hasMessageContaining("not supported");
+                        .hasMessageStartingWith("ERR unknown command 'HSET'");
                 assertThat(one.waitReplicas(1, 5_000)).isBetween(1L, 2L);
                 assertThat(one.waitReplicas(2, 5_000)).isEqualTo(2);
                 assertThat(one.dbSize()).isPositive();

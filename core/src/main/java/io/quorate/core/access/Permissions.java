@@ -5,6 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The effective permissions of a caller. */
 public final class Permissions {
@@ -58,6 +59,11 @@ public final class Permissions {
             }
         }
         return true;
+    }
+
+    /** Returns the granted prefixes whose keys may be read. */
+    public List<Bytes> readablePrefixes() {
+        return Stream.concat(canWrite.stream(), canRead.stream()).toList();
     }
 
     public boolean monitor() {

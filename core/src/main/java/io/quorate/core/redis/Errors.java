@@ -14,6 +14,7 @@ public final class Errors {
     public static final String NOT_A_FLOAT = "ERR value is not a valid float";
     public static final String WOULD_OVERFLOW = "ERR increment or decrement would overflow";
     public static final String OFFSET_RANGE = "ERR offset is out of range";
+    public static final String NO_SUCH_DATABASE = "ERR DB index is out of range";
     public static final String TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
     public static final String CROSS_SLOT =
             "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1";
@@ -74,13 +75,15 @@ public final class Errors {
     }
 
     public static CommandException subcommand(String name, Bytes given) {
-        return new CommandException("ERR unknown subcommand '" + abbreviate(given)
-                + "'. Quorate does not support this of " + name + "; docs/redis.md has what it does.");
+        return new CommandException("ERR unknown subcommand '" + abbreviate(given) + "'. Try " + name + " HELP.");
     }
 
     /** Truncates an argument for quoting in an error, and hex-encodes it if it is not printable. */
     public static String abbreviate(Bytes given) {
-        String text = given.toString();
+        String text = given.slice(0, Math.min(given.length(), MAX_QUOTED))
+                .asUtf8()
+                .filter(start -> start.chars().noneMatch(Character::isISOControl))
+                .orElseGet(given::toString);
         return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) : text;
     }
 

@@ -68,13 +68,28 @@ class ServerCommandsTest {
         assertThat(connection.call("COMMAND INFO get nosuch"))
                 .isEqualTo("*2 *10 $3 get :2 *1 +readonly :1 :1 :1 *2 +@string +@read *0 *0 *0 *-1");
         assertThat(connection.call("COMMAND DOCS get")).contains("summary", "Returns the value of a key.");
+        assertThat(connection.call("COMMAND INFO bitop")).contains(":-4 *1 +write :2 :-1 :1 *2 +@bitmap +@write");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BITOP AND d a, *2 $1 d $1 a",
+        "COPY a b REPLACE, *2 $1 a $1 b",
+        "OBJECT ENCODING a, *1 $1 a",
+        "EVAL s 1 a b, *1 $1 a",
+        "PING, -ERR The command has no key arguments",
+        "GET, -ERR Invalid number of arguments specified for command",
+        "NOSUCH, -ERR Invalid command specified",
+    })
+    void theKeysOfACommandAreFound(String command, String expected) {
+        assertThat(connection.call("COMMAND GETKEYS " + command)).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({
         "PATTERN GETE*, *1 $5 getex",
         "PATTERN nosuch, *0",
-        "ACLCAT transaction, *6 $7 discard $4 exec $5 multi $7 unwatch $4 wait $5 watch",
+        "ACLCAT transaction, *7 $7 discard $4 exec $5 multi $7 unwatch $4 wait $7 waitaof $5 watch",
         "ACLCAT nosuch, *0",
         "MODULE json, *0",
         "FOO x, -ERR syntax error",

@@ -18,6 +18,7 @@ import java.util.List;
  * @param firstKey the index of the first key, or 0 if there is none
  * @param lastKey the index of the last key; negative to count from the end
  * @param step the distance between keys
+ * @param destination the index of the only key that a write command changes, or 0 if it may change all
  * @param summary the text for COMMAND DOCS
  */
 public record CommandSpec<H>(
@@ -28,6 +29,7 @@ public record CommandSpec<H>(
         int firstKey,
         int lastKey,
         int step,
+        int destination,
         String summary,
         H handler) {
 
@@ -45,16 +47,37 @@ public record CommandSpec<H>(
     /** The second argument is the number of keys, which follow it. */
     public static final String MOVABLE_KEYS = "movablekeys";
 
+    /** The command waits on purpose. */
+    public static final String BLOCKING = "blocking";
+
+    public CommandSpec(
+            String name,
+            int arity,
+            CommandFamily family,
+            List<String> flags,
+            int firstKey,
+            int lastKey,
+            int step,
+            String summary,
+            H handler) {
+        this(name, arity, family, flags, firstKey, lastKey, step, 0, summary, handler);
+    }
+
+    CommandSpec<H> withDestination(int index) {
+        return new CommandSpec<>(name, arity, family, flags, firstKey, lastKey, step, index, summary, handler);
+    }
+
     public CommandSpec<H> withKeys(int first, int last, int distance) {
-        return new CommandSpec<>(name, arity, family, flags, first, last, distance, summary, handler);
+        return new CommandSpec<>(name, arity, family, flags, first, last, distance, destination, summary, handler);
     }
 
     public CommandSpec<H> withFlags(String... others) {
-        return new CommandSpec<>(name, arity, family, List.of(others), firstKey, lastKey, step, summary, handler);
+        return new CommandSpec<>(
+                name, arity, family, List.of(others), firstKey, lastKey, step, destination, summary, handler);
     }
 
     public <T> CommandSpec<T> withHandler(T other) {
-        return new CommandSpec<>(name, arity, family, flags, firstKey, lastKey, step, summary, other);
+        return new CommandSpec<>(name, arity, family, flags, firstKey, lastKey, step, destination, summary, other);
     }
 
     public boolean acceptsArity(int words) {
@@ -96,7 +119,8 @@ public record CommandSpec<H>(
         boolean writes = flags.contains(WRITE);
         for (Bytes key : keys(arguments)) {
             Bytes stored = Databases.stored(database, key);
-            if (!(writes ? permissions.canWrite(stored) : permissions.canRead(stored))) {
+            boolean changes = writes && (destination == 0 || key.equals(arguments.at(destination)));
+            if (!(changes ? permissions.canWrite(stored) : permissions.canRead(stored))) {
                 return false;
             }
         }

@@ -21,7 +21,10 @@ public final class LeaderCommands {
                         StringCommands.all(),
                         SetCommands.all(),
                         NumberCommands.all(),
+                        BitmapCommands.all(),
                         KeyCommands.all(),
+                        CopyCommands.all(),
+                        ObjectCommands.all(),
                         ExpiryCommands.all(),
                         KeylessCommands.all(),
                         ScriptCalls.all())

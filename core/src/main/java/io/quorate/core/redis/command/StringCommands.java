@@ -30,6 +30,7 @@ final class StringCommands {
                 STRING.writes("GETEX", -2, "Returns a value and changes its TTL.", StringCommands::getEx),
                 STRING.writes("APPEND", 3, "Appends to a value.", StringCommands::append),
                 STRING.reads("GETRANGE", 4, "Returns a substring of a value.", StringCommands::getRange),
+                STRING.reads("SUBSTR", 4, "Returns a substring of a value.", StringCommands::getRange),
                 STRING.writes(
                         "SETRANGE", 4, "Overwrites part of a value, starting at an offset.", StringCommands::setRange));
     }

@@ -41,12 +41,17 @@ public final class Values {
         return keyspace.value(key).map(Value::bytes).orElse(Bytes.EMPTY);
     }
 
-    /** Replaces the bytes of a value, preserving its TTL, form and content type, and announces the event. */
-    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) {
+    /** Replaces the bytes of a value, preserving its TTL, form and content type. */
+    static void update(Keyspace keyspace, Bytes key, Bytes bytes) {
         Value updated = keyspace.value(key)
                 .map(value -> new Value(bytes, value.contentType(), value.form()))
                 .orElseGet(() -> Value.raw(bytes, Value.OCTET_STREAM));
         keyspace.put(key, updated, new Lifetime.Keep());
+    }
+
+    /** Replaces the bytes of a value, and announces the event. */
+    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) {
+        update(keyspace, key, bytes);
         keyspace.announce(KeyspaceEvents.STRING, event, key);
     }
 

@@ -4,18 +4,21 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 /**
- * WAIT: replies with the number of followers that have persisted this connection's writes, as the minimum over its
+ * WAIT and WAITAOF: finds the number of followers that have persisted this connection's writes, as the minimum over its
  * partitions. Where too few have acknowledged, it writes a no-op entry and waits for that, because a replica that has
  * an entry has all earlier ones.
  */
@@ -23,23 +26,29 @@ final class AckWait {
     private static final int MAX_IN_FLIGHT = 16;
     private static final long PAUSE_MILLIS = 20;
 
+    /** Random keys miss a partition this many times per partition with a probability below 10^-13. */
+    private static final int CANDIDATES_PER_PARTITION = 32;
+
+    private final ClientState client;
     private final Cluster cluster;
     private final AckTracker ackTracker;
     private final long wanted;
     private final boolean hasTimeout;
     private final long deadlineNanos;
-    private final Consumer<Reply> callback;
+    private final LongConsumer callback;
     private final Deque<AckTracker.LastWrite> remaining = new ArrayDeque<>();
+    private final Map<Integer, Optional<Bytes>> probeKeys = new HashMap<>();
     private int inFlight;
 
     /**
      * @param wanted the number of replicas, excluding the leader
      * @param timeoutMillis 0 to wait indefinitely
      */
-    AckWait(Cluster cluster, AckTracker ackTracker, long wanted, long timeoutMillis, Consumer<Reply> callback) {
-        this.cluster = cluster;
-        this.ackTracker = ackTracker;
-        this.wanted = wanted;
+    AckWait(ClientState client, long wanted, long timeoutMillis, LongConsumer callback) {
+        this.client = client;
+        this.cluster = client.cluster();
+        this.ackTracker = client.ackTracker();
+        this.wanted = Math.min(wanted, Integer.MAX_VALUE);
         this.hasTimeout = timeoutMillis > 0;
         this.deadlineNanos =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMillis, TimeUnit.DAYS.toMillis(1)));
@@ -49,15 +58,16 @@ final class AckWait {
     void start() {
         ackTracker.all().stream().filter(this::needsMoreAcks).forEach(remaining::addLast);
         if (remaining.isEmpty() || remainingMillis() <= 0) {
-            callback.accept(new Reply.Int(minAcks()));
+            callback.accept(minAcks());
         } else {
             advance();
         }
     }
 
-    /** The requested number is capped at the number of replicas. */
+    /** The requested number is capped at the number of replicas. Without a key to probe, no more can be learned. */
     private boolean needsMoreAcks(AckTracker.LastWrite write) {
-        return write.acks() < Math.min(wanted + 1, write.replicas());
+        return write.acks() < Math.min(wanted + 1, write.replicas())
+                && probeKey(write).isPresent();
     }
 
     private long minAcks() {
@@ -83,30 +93,45 @@ final class AckWait {
             if (remainingMillis() > 0 && ackTracker.all().stream().anyMatch(this::needsMoreAcks)) {
                 cluster.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::start);
             } else {
-                callback.accept(new Reply.Int(minAcks()));
+                callback.accept(minAcks());
             }
         }
     }
 
     private void probe(AckTracker.LastWrite write) {
         int acks = wanted + 1 >= write.replicas() ? WriteRequest.ALL : Math.max((int) wanted + 1, write.quorum());
-        Bytes key = probeKey(write.key());
+        Bytes key = probeKey(write).orElseThrow();
         WriteRequest request = WriteRequest.of(new Command.Get(key)).withAcks(acks);
         long timeoutMillis = Math.min(remainingMillis(), cluster.settings().requestTimeoutMillis());
         cluster.write(request, timeoutMillis, outcome -> {
             inFlight--;
             if (outcome instanceof Outcome.Applied applied) {
-                ackTracker.applied(write.partition(), write.key(), applied);
+                ackTracker.applied(write.partition(), applied);
+            } else if (!client.rights().canRead(key)) {
+                probeKeys.remove(write.partition());
             }
             advance();
         });
     }
 
-    /** Returns a key in the same partition that is unlikely to exist, so that no value is transferred. */
-    private static Bytes probeKey(Bytes key) {
-        Optional<String> text = key.asUtf8().filter(name -> name.indexOf('{') < 0 && name.indexOf('}') < 0);
-        return text.filter(_ -> key.length() < Limits.MAX_KEY_BYTES - 8)
-                .map(name -> Bytes.utf8("{" + name + "}\0wait"))
-                .orElse(key);
+    private Optional<Bytes> probeKey(AckTracker.LastWrite write) {
+        return probeKeys.computeIfAbsent(
+                write.partition(),
+                partition -> client.rights().readablePrefixes().stream()
+                        .flatMap(prefix -> keyIn(partition, prefix).stream())
+                        .findFirst());
+    }
+
+    /** Returns a key of the partition with this prefix. It is unlikely to exist, so that no value is transferred. */
+    private Optional<Bytes> keyIn(int partition, Bytes prefix) {
+        Partitioning partitioning = cluster.partitioning().orElseThrow();
+        String start = prefix.asUtf8().orElseThrow() + "\0wait";
+        int candidates = partitioning.ofAll(prefix).isPresent()
+                ? 1
+                : CANDIDATES_PER_PARTITION * cluster.map().partitions();
+        return IntStream.range(0, candidates)
+                .mapToObj(number -> Bytes.utf8(start + number))
+                .filter(key -> key.length() <= Limits.MAX_KEY_BYTES && partitioning.of(key) == partition)
+                .findFirst();
     }
 }

@@ -38,12 +38,30 @@ final class CatalogCommands {
                         .map(spec -> Reply.bulk(lower(spec)))
                         .toList()));
             }
+            case "GETKEYS" -> Prepared.known(keys(arguments));
             case "DOCS" -> new Prepared.Immediate(() -> docs(named(arguments.from(2))));
             case "INFO" ->
                 new Prepared.Immediate(
                         () -> arguments.count() == 2 ? infos(CommandTable.all()) : infosOf(arguments.from(2)));
             default -> throw Errors.subcommand("COMMAND", arguments.at(1));
         };
+    }
+
+    private static Reply keys(Arguments arguments) throws CommandException {
+        if (arguments.count() < 3) {
+            throw Errors.arity("command|getkeys");
+        }
+        Arguments command = new Arguments(arguments.from(2));
+        CommandSpec<Preparation> spec = CommandTable.find(command.word(0))
+                .orElseThrow(() -> new CommandException("ERR Invalid command specified"));
+        if (spec.firstKey() == 0 && !spec.flags().contains(CommandSpec.MOVABLE_KEYS)) {
+            throw new CommandException("ERR The command has no key arguments");
+        }
+        if (!spec.acceptsArity(command.count())) {
+            throw new CommandException("ERR Invalid number of arguments specified for command");
+        }
+        return new Reply.Array(
+                spec.keys(command).stream().<Reply>map(Reply.Bulk::new).toList());
     }
 
     private static Predicate<CommandSpec<Preparation>> listed(Arguments arguments) throws CommandException {

@@ -3,6 +3,7 @@ package io.quorate.server.redis.command;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** The clients of a worker and their shared state. Confined to the event loop. */
 public final class ClientRegistry {
@@ -11,9 +12,19 @@ public final class ClientRegistry {
 
     private final Map<Long, ClientState> clients = new TreeMap<>();
     private final KeyCount keyCount = new KeyCount(System::nanoTime);
+    private final SlowLog slowLog;
     private int listings;
     private long opened;
     private long commands;
+
+    public ClientRegistry() {
+        this(System::nanoTime);
+    }
+
+    /** @param clock times commands, in nanoseconds */
+    public ClientRegistry(LongSupplier clock) {
+        this.slowLog = new SlowLog(clock);
+    }
 
     /** Allocates a connection id. */
     public long next() {
@@ -47,6 +58,10 @@ public final class ClientRegistry {
 
     void listingEnded() {
         listings--;
+    }
+
+    public SlowLog slowLog() {
+        return slowLog;
     }
 
     KeyCount keyCount() {

@@ -53,7 +53,7 @@ final class ConnectionCommands {
         }
         client.selectFailed();
         if (database < 0 || database >= Databases.COUNT) {
-            throw new CommandException("ERR DB index is out of range");
+            throw new CommandException(Errors.NO_SUCH_DATABASE);
         }
         if (database > 0) {
             client.cluster().requireUpgraded("a database other than 0");

@@ -2,11 +2,15 @@ package io.quorate.server.redis.command;
 
 import static io.quorate.core.redis.command.CommandFamily.TRANSACTION;
 
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.CommandSpec;
 import java.util.List;
+import java.util.function.LongFunction;
 
-/** MULTI, EXEC, DISCARD, WATCH, UNWATCH and WAIT. */
+/** MULTI, EXEC, DISCARD, WATCH, UNWATCH, WAIT and WAITAOF. */
 final class TransactionCommands {
     private TransactionCommands() {}
 
@@ -16,19 +20,48 @@ final class TransactionCommands {
                 control("EXEC", Prepared.Action.EXEC, "Executes a transaction."),
                 control("DISCARD", Prepared.Action.DISCARD, "Discards a transaction."),
                 control("UNWATCH", Prepared.Action.UNWATCH, "Stops watching all keys."),
-                TRANSACTION.keyless(
-                        "WAIT",
-                        3,
-                        "Waits until replicas have persisted this connection's writes.",
-                        (arguments, client) -> {
-                            long replicas = arguments.integer(1);
-                            long timeoutMillis = arguments.integer(2);
-                            if (timeoutMillis < 0) {
-                                throw new CommandException("ERR timeout is negative");
-                            }
-                            return new Prepared.Exclusive((cluster, ackTracker, callback) ->
-                                    new AckWait(cluster, ackTracker, replicas, timeoutMillis, callback).start());
-                        }));
+                TRANSACTION
+                        .<Preparation>keyless(
+                                "WAIT",
+                                3,
+                                "Waits until replicas have persisted this connection's writes.",
+                                TransactionCommands::waitForReplicas)
+                        .withFlags(CommandSpec.BLOCKING),
+                TRANSACTION
+                        .<Preparation>keyless(
+                                "WAITAOF",
+                                4,
+                                "Waits until the leader and replicas have persisted this connection's writes.",
+                                TransactionCommands::waitForDisks)
+                        .withFlags(CommandSpec.BLOCKING));
+    }
+
+    private static Prepared waitForReplicas(Arguments arguments, ClientState client) throws CommandException {
+        return await(client, arguments.integer(1), arguments.at(2), Reply.Int::new);
+    }
+
+    /** An acknowledged write is always on disk, so this differs from WAIT only in its reply. */
+    private static Prepared waitForDisks(Arguments arguments, ClientState client) throws CommandException {
+        long local = arguments.integer(1);
+        if (local != 0 && local != 1) {
+            throw new CommandException("ERR value is out of range, value must between 0 and 1");
+        }
+        long replicas = Arguments.number(arguments.at(2))
+                .filter(number -> number >= 0)
+                .orElseThrow(() -> new CommandException("ERR value is out of range, must be positive"));
+        return await(
+                client, replicas, arguments.at(3), acks -> new Reply.Array(List.of(Reply.ONE, new Reply.Int(acks))));
+    }
+
+    private static Prepared await(ClientState client, long replicas, Bytes timeout, LongFunction<Reply> reply)
+            throws CommandException {
+        long timeoutMillis = Arguments.number(timeout)
+                .orElseThrow(() -> new CommandException("ERR timeout is not an integer or out of range"));
+        if (timeoutMillis < 0) {
+            throw new CommandException("ERR timeout is negative");
+        }
+        return new Prepared.Exclusive((_, _, callback) ->
+                new AckWait(client, replicas, timeoutMillis, acks -> callback.accept(reply.apply(acks))).start());
     }
 
     private static CommandSpec<Preparation> control(String name, Prepared.Action action, String summary) {

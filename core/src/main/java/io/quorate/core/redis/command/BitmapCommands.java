@@ -1,0 +1,179 @@
+package io.quorate.core.redis.command;
+
+import static io.quorate.core.redis.command.CommandFamily.BITMAP;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongBinaryOperator;
+
+/** Commands that treat a value as an array of bits. Loops over a value take 64 bits at a time. */
+final class BitmapCommands {
+
+    private static final Reply NOT_FOUND = new Reply.Int(-1);
+
+    /** The bits from {@code first} to {@code last}, both inclusive. */
+    private record Range(long first, long last) {
+
+        /** Returns the bits of the range among the 64 that start at a multiple of 64. */
+        long mask(long start) {
+            return (-1L >>> Math.max(0, first - start)) & (-1L << Math.max(0, start + Long.SIZE - 1 - last));
+        }
+
+        long firstWord() {
+            return first > last ? Long.MAX_VALUE : first - first % Long.SIZE;
+        }
+    }
+
+    private BitmapCommands() {}
+
+    static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                BITMAP.reads("GETBIT", 3, "Returns one bit of a value.", BitmapCommands::getBit),
+                BITMAP.writes("SETBIT", 4, "Sets one bit of a value.", BitmapCommands::setBit),
+                BITMAP.reads("BITCOUNT", -2, "Counts the bits that are set.", BitmapCommands::count),
+                BITMAP.reads("BITPOS", -3, "Finds the first bit that is set or clear.", BitmapCommands::position),
+                BITMAP.writes("BITOP", -4, "Stores a bitwise combination of values.", BitmapCommands::combine)
+                        .withKeys(2, -1, 1)
+                        .withDestination(2),
+                BITMAP.writes("BITFIELD", -2, "Reads and changes integers within a value.", BitField::readAndWrite),
+                BITMAP.reads("BITFIELD_RO", -2, "Reads integers within a value.", BitField::readOnly));
+    }
+
+    private static Reply getBit(Arguments arguments, Keyspace keyspace) throws CommandException {
+        long offset = Bits.offset(arguments.at(2), 1);
+        return new Reply.Int(Bits.read(Values.bytes(keyspace, arguments.at(1)).asBuffer(), offset, 1));
+    }
+
+    private static Reply setBit(Arguments arguments, Keyspace keyspace) throws CommandException {
+        long offset = Bits.offset(arguments.at(2), 1);
+        long bit = Arguments.number(arguments.at(3))
+                .filter(number -> number == 0 || number == 1)
+                .orElseThrow(() -> new CommandException("ERR bit is not an integer or out of range"));
+        Bytes old = Values.bytes(keyspace, arguments.at(1));
+        long before = Bits.read(old.asBuffer(), offset, 1);
+        if (before != bit || offset / Byte.SIZE >= old.length()) {
+            byte[] changed = Bits.extended(old, offset, keyspace);
+            Bits.write(changed, offset, 1, bit);
+            Values.update(keyspace, arguments.at(1), Bytes.wrap(changed), "setbit");
+        }
+        return new Reply.Int(before);
+    }
+
+    private static Reply count(Arguments arguments, Keyspace keyspace) throws CommandException {
+        if (!keyspace.exists(arguments.at(1))) {
+            return Reply.ZERO;
+        }
+        if (arguments.count() == 3 || arguments.count() > 5) {
+            throw Errors.syntax();
+        }
+        long first = arguments.count() > 2 ? arguments.integer(2) : 0;
+        long last = arguments.count() > 2 ? arguments.integer(3) : -1;
+        if (first < 0 && first > last) {
+            return Reply.ZERO;
+        }
+        ByteBuffer bits = Values.bytes(keyspace, arguments.at(1)).asBuffer();
+        Range range = range(first, last, unit(arguments, 4), bits.limit());
+        long count = 0;
+        for (long start = range.firstWord(); start <= range.last(); start += Long.SIZE) {
+            count += Long.bitCount(Bits.word(bits, (int) (start / Byte.SIZE)) & range.mask(start));
+        }
+        return new Reply.Int(count);
+    }
+
+    /** Unless the range has an explicit end, the value counts as followed by clear bits. */
+    private static Reply position(Arguments arguments, Keyspace keyspace) throws CommandException {
+        long bit = arguments.integer(2);
+        if (bit != 0 && bit != 1) {
+            throw new CommandException("ERR The bit argument must be 1 or 0.");
+        }
+        if (!keyspace.exists(arguments.at(1))) {
+            return bit == 1 ? NOT_FOUND : Reply.ZERO;
+        }
+        if (arguments.count() > 6) {
+            throw Errors.syntax();
+        }
+        long first = arguments.count() > 3 ? arguments.integer(3) : 0;
+        int unit = unit(arguments, 5);
+        boolean hasEnd = arguments.count() > 4;
+        ByteBuffer bits = Values.bytes(keyspace, arguments.at(1)).asBuffer();
+        Range range = range(first, hasEnd ? arguments.integer(4) : -1, unit, bits.limit());
+        for (long start = range.firstWord(); start <= range.last(); start += Long.SIZE) {
+            long word = Bits.word(bits, (int) (start / Byte.SIZE));
+            long matches = (bit == 1 ? word : ~word) & range.mask(start);
+            if (matches != 0) {
+                return new Reply.Int(start + Long.numberOfLeadingZeros(matches));
+            }
+        }
+        return bit == 1 || hasEnd || range.first() > range.last() ? NOT_FOUND : new Reply.Int(range.last() + 1);
+    }
+
+    /** Returns how many bits an index counts. */
+    private static int unit(Arguments arguments, int index) throws CommandException {
+        return switch (index < arguments.count() ? arguments.word(index) : "BYTE") {
+            case "BYTE" -> Byte.SIZE;
+            case "BIT" -> 1;
+            default -> throw Errors.syntax();
+        };
+    }
+
+    /** Negative indexes count from the end. */
+    private static Range range(long first, long last, int unit, int bytes) {
+        long length = (long) bytes * Byte.SIZE / unit;
+        long from = Math.clamp(first < 0 ? first + length : first, 0, length);
+        long to = Math.min(length - 1, Math.max(0, last < 0 ? last + length : last));
+        return new Range(from * unit, (to + 1) * unit - 1);
+    }
+
+    /** Shorter values count as padded with clear bits. */
+    private static Reply combine(Arguments arguments, Keyspace keyspace) throws CommandException {
+        String name = arguments.word(1);
+        LongBinaryOperator operator = switch (name) {
+            case "AND" -> (left, right) -> left & right;
+            case "OR" -> (left, right) -> left | right;
+            case "XOR", "NOT" -> (left, right) -> left ^ right;
+            default -> throw Errors.syntax();
+        };
+        if (name.equals("NOT") && arguments.count() != 4) {
+            throw new CommandException("ERR BITOP NOT must be called with a single source key.");
+        }
+        List<Bytes> sources = arguments.from(3).stream()
+                .map(key -> Values.bytes(keyspace, key))
+                .toList();
+        int length = sources.stream().mapToInt(Bytes::length).max().orElseThrow();
+        // The keyspace counts a key once, however often it is named.
+        if (sources.stream().mapToLong(Bytes::length).sum() > Budget.MAX_READ_BYTES) {
+            keyspace.budget().exceed(Budget.READS_TOO_MUCH);
+        } else if (length == 0) {
+            KeyCommands.delete(keyspace, arguments.at(2));
+        } else {
+            long[] words = new long[Math.ceilDiv(length, Long.BYTES)];
+            if (name.equals("AND") || name.equals("NOT")) {
+                int shortest = sources.stream().mapToInt(Bytes::length).min().orElseThrow();
+                Arrays.fill(words, 0, Math.ceilDiv(shortest, Long.BYTES), -1L);
+            }
+            sources.forEach(source -> apply(operator, words, source.asBuffer()));
+            ByteBuffer result = ByteBuffer.allocate(words.length * Long.BYTES);
+            result.asLongBuffer().put(words);
+            keyspace.put(
+                    arguments.at(2), Values.parse(Bytes.copyOf(result.array(), 0, length), keyspace), Lifetime.FOREVER);
+            keyspace.announce(KeyspaceEvents.STRING, "set", arguments.at(2));
+        }
+        return new Reply.Int(length);
+    }
+
+    private static void apply(LongBinaryOperator operator, long[] words, ByteBuffer source) {
+        for (int word = 0; word * Long.BYTES < source.limit(); word++) {
+            words[word] = operator.applyAsLong(words[word], Bits.word(source, word * Long.BYTES));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import java.nio.ByteBuffer;
+
+/** Reads and writes the bits of a value. Bit 0 is the most significant bit of the first byte; bits past the end are clear. */
+final class Bits {
+
+    /** The bits of Redis's largest value. A read may name any of them. */
+    private static final long MAX_BITS = 1L << 32;
+
+    private Bits() {}
+
+    /** Parses an offset that counts units of this many bits. */
+    static long offset(Bytes given, int unit) throws CommandException {
+        return unit
+                * Arguments.number(given)
+                        .filter(number -> number >= 0 && number < Math.ceilDiv(MAX_BITS, unit))
+                        .orElseThrow(() -> new CommandException("ERR bit offset is not an integer or out of range"));
+    }
+
+    /** Returns a copy of a value that is long enough to contain the bit. */
+    static byte[] extended(Bytes value, long offset, Keyspace keyspace) throws CommandException {
+        if (offset / Byte.SIZE >= keyspace.context().maxValueBytes()) {
+            throw new CommandException(Errors.TOO_LONG);
+        }
+        byte[] copy = new byte[Math.max(value.length(), (int) (offset / Byte.SIZE) + 1)];
+        value.copyTo(copy, 0);
+        return copy;
+    }
+
+    /** Returns the 64 bits that start at a byte. */
+    static long word(ByteBuffer bits, int index) {
+        return index + Long.BYTES <= bits.limit()
+                ? bits.getLong(index)
+                : read(bits, (long) index * Byte.SIZE, Long.SIZE);
+    }
+
+    /** Returns up to 64 bits as an unsigned number. */
+    static long read(ByteBuffer bits, long offset, int width) {
+        long number = 0;
+        for (long bit = offset; bit < offset + width; bit++) {
+            int index = (int) (bit / Byte.SIZE);
+            number = (number << 1) | (index < bits.limit() && (bits.get(index) & mask(bit)) != 0 ? 1 : 0);
+        }
+        return number;
+    }
+
+    /** Writes the low bits of a number. */
+    static void write(byte[] bits, long offset, int width, long number) {
+        for (long bit = offset; bit < offset + width; bit++) {
+            int index = (int) (bit / Byte.SIZE);
+            boolean isSet = ((number >>> (offset + width - 1 - bit)) & 1) != 0;
+            bits[index] = (byte) (isSet ? bits[index] | mask(bit) : bits[index] & ~mask(bit));
+        }
+    }
+
+    private static int mask(long bit) {
+        return 0x80 >>> (bit % Byte.SIZE);
+    }
+}

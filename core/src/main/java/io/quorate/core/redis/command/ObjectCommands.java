@@ -1,0 +1,74 @@
+package io.quorate.core.redis.command;
+
+import static io.quorate.core.redis.command.CommandFamily.KEY;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Reply;
+import java.util.List;
+
+/** OBJECT ENCODING and MEMORY USAGE, which key browsers send for every key that they show. */
+final class ObjectCommands {
+
+    /** The longest value that Redis encodes as {@code embstr}. */
+    private static final int MAX_EMBEDDED_BYTES = 44;
+
+    /** An estimate of a record's revision, times and lengths. */
+    private static final int RECORD_OVERHEAD_BYTES = 32;
+
+    private ObjectCommands() {}
+
+    static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                KEY.reads("OBJECT", -2, "Returns the encoding of a value.", ObjectCommands::encoding)
+                        .withKeys(2, 2, 1),
+                KEY.reads("MEMORY", -2, "Estimates the size of a key and its value.", ObjectCommands::usage)
+                        .withKeys(2, 2, 1));
+    }
+
+    /** Replies with the encoding that Redis would choose for the value in SET. */
+    private static Reply encoding(Arguments arguments, Keyspace keyspace) throws CommandException {
+        if (!arguments.word(1).equals("ENCODING")) {
+            throw Errors.subcommand("OBJECT", arguments.at(1));
+        }
+        if (arguments.count() != 3) {
+            throw Errors.arity("object|encoding");
+        }
+        return keyspace.value(arguments.at(2))
+                .map(value -> Reply.bulk(encoding(value.bytes())))
+                .orElse(Reply.NULL);
+    }
+
+    private static String encoding(Bytes value) {
+        if (Arguments.number(value).isPresent()) {
+            return "int";
+        }
+        return value.length() <= MAX_EMBEDDED_BYTES ? "embstr" : "raw";
+    }
+
+    private static Reply usage(Arguments arguments, Keyspace keyspace) throws CommandException {
+        if (!arguments.word(1).equals("USAGE")) {
+            throw Errors.subcommand("MEMORY", arguments.at(1));
+        }
+        if (arguments.count() < 3) {
+            throw Errors.arity("memory|usage");
+        }
+        for (int index = 3; index < arguments.count(); index += 2) {
+            if (!arguments.word(index).equals("SAMPLES")
+                    || index + 1 == arguments.count()
+                    || arguments.integer(index + 1) < 0) {
+                throw Errors.syntax();
+            }
+        }
+        long keyBytes =
+                Databases.stored(keyspace.context().database(), arguments.at(2)).length();
+        return keyspace.value(arguments.at(2))
+                .<Reply>map(value -> new Reply.Int(
+                        RECORD_OVERHEAD_BYTES + keyBytes + value.bytes().length()))
+                .orElse(Reply.NULL);
+    }
+}

@@ -1,0 +1,65 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.Unit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs commands on one keyspace of database 1, with all keyspace notifications enabled. */
+final class CommandFixture {
+
+    static final long NOW_MILLIS = 1_000_000;
+    static final int MAX_VALUE_BYTES = 1 << 20;
+
+    /** The records before the first command, by stored key. */
+    final Map<Bytes, Record> stored = new HashMap<>();
+
+    final Keyspace keyspace = new Keyspace(
+            new Keyspace.Context(1, NOW_MILLIS, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$n", 1), RedisEnvironment.NONE),
+            key -> Optional.ofNullable(stored.get(key)));
+
+    Permissions permissions = Permissions.ALL;
+    private int reportedEvents;
+
+    /** Runs a space-separated command, and returns its reply as text. */
+    String call(String line) {
+        Arguments command =
+                new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
+        return text(new Interpreter(keyspace, new Interpreter.Scope("", permissions, Map.of(), _ -> true))
+                .run(Unit.of(command)));
+    }
+
+    /** Returns the events since the last call, each with its key. */
+    List<String> events() {
+        List<String> events = keyspace.publications().stream()
+                .skip(reportedEvents)
+                .map(event -> event.channel().toString().replace("__keyevent@1__:", "") + " " + event.message())
+                .toList();
+        reportedEvents += events.size();
+        return events;
+    }
+
+    private static String text(Reply reply) {
+        return switch (reply) {
+            case Reply.Simple(String text) -> text;
+            case Reply.Failure(String text) -> text;
+            case Reply.Int(long number) -> Long.toString(number);
+            case Reply.Bulk(Bytes bytes) -> bytes.toString();
+            case Reply.Null _ -> "nil";
+            case Reply.Array(List<Reply> items) ->
+                items.stream().map(CommandFixture::text).collect(Collectors.joining(" "));
+            default -> reply.toString();
+        };
+    }
+}

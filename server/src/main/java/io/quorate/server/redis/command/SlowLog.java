@@ -1,0 +1,142 @@
+package io.quorate.server.redis.command;
+
+import static io.quorate.core.redis.command.CommandFamily.SERVER;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.CommandSpec;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * SLOWLOG: a worker's latest slow commands. The monitor permission does not include reading data, so an entry keeps no
+ * argument but the first key, and shows it only to a user who may read that key. Confined to the event loop.
+ */
+public final class SlowLog {
+
+    /** Ten times Redis's default, because the time includes the network, the commit and earlier commands of a pipeline. */
+    static final long THRESHOLD_MICROS = 100_000;
+
+    static final int MAX_ENTRIES = 128;
+
+    private static final int DEFAULT_COUNT = 10;
+
+    private record Entry(
+            long id,
+            long unixSeconds,
+            long micros,
+            String command,
+            int database,
+            Optional<Bytes> key,
+            int arguments,
+            String address,
+            Bytes clientName) {}
+
+    /** Newest first. */
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    private final LongSupplier clock;
+    private long nextId;
+
+    /** @param clock returns monotonic nanoseconds */
+    SlowLog(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    static List<CommandSpec<Preparation>> all() {
+        return List.of(
+                SERVER.keyless("SLOWLOG", -2, "Returns or clears this worker's slow commands.", SlowLog::command));
+    }
+
+    /** Returns a callback that logs the command if its reply is slow. Commands that wait on purpose are left out. */
+    public Consumer<Reply> timed(
+            ClientState client, CommandSpec<?> spec, Arguments arguments, Consumer<Reply> callback) {
+        long startNanos = clock.getAsLong();
+        int database = client.database();
+        return reply -> {
+            record(client, database, spec, arguments, clock.getAsLong() - startNanos);
+            callback.accept(reply);
+        };
+    }
+
+    private void record(ClientState client, int database, CommandSpec<?> spec, Arguments arguments, long nanos) {
+        long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
+        if (micros < THRESHOLD_MICROS || spec.flags().contains(CommandSpec.BLOCKING)) {
+            return;
+        }
+        entries.addFirst(new Entry(
+                nextId++,
+                TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
+                micros,
+                spec.name(),
+                database,
+                spec.keys(arguments).stream().findFirst(),
+                arguments.count() - 1,
+                client.address(),
+                client.name()));
+        if (entries.size() > MAX_ENTRIES) {
+            entries.removeLast();
+        }
+    }
+
+    private static Prepared command(Arguments arguments, ClientState client) throws CommandException {
+        String subcommand = arguments.word(1);
+        if (!List.of("GET", "LEN", "RESET").contains(subcommand)) {
+            throw Errors.subcommand("SLOWLOG", arguments.at(1));
+        }
+        if (arguments.count() > (subcommand.equals("GET") ? 3 : 2)) {
+            throw Errors.arity("slowlog|" + subcommand);
+        }
+        if (!client.rights().monitor()) {
+            client.auditDenial("SLOWLOG " + subcommand);
+            throw Errors.notAllowed("slowlog|" + subcommand);
+        }
+        long count = arguments.count() == 2
+                ? DEFAULT_COUNT
+                : Arguments.number(arguments.at(2))
+                        .filter(number -> number >= -1)
+                        .orElseThrow(() -> new CommandException("ERR count should be greater than or equal to -1"));
+        Deque<Entry> entries = client.registry().slowLog().entries;
+        return new Prepared.Immediate(() -> switch (subcommand) {
+            case "GET" ->
+                new Reply.Array(entries.stream()
+                        .limit(count < 0 ? MAX_ENTRIES : count)
+                        .map(entry -> reply(entry, client.rights()))
+                        .toList());
+            case "LEN" -> new Reply.Int(entries.size());
+            default -> {
+                entries.clear();
+                yield Reply.OK;
+            }
+        });
+    }
+
+    private static Reply reply(Entry entry, Permissions reader) {
+        List<Reply> words = new ArrayList<>(List.of(Reply.bulk(entry.command())));
+        entry.key()
+                .filter(key -> reader.canRead(Databases.stored(entry.database(), key)))
+                .ifPresent(key -> words.add(new Reply.Bulk(key)));
+        int omitted = entry.arguments() + 1 - words.size();
+        if (omitted > 0) {
+            words.add(Reply.bulk("... (" + omitted + " more arguments)"));
+        }
+        return new Reply.Array(List.of(
+                new Reply.Int(entry.id()),
+                new Reply.Int(entry.unixSeconds()),
+                new Reply.Int(entry.micros()),
+                new Reply.Array(words),
+                Reply.bulk(entry.address()),
+                new Reply.Bulk(entry.clientName())));
+    }
+}
