@@ -35,7 +35,7 @@ class PackageStructureTest {
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch controller worker"),
-            Map.entry("server.redis", "protocol execution peers pubsub command ."),
+            Map.entry("server.redis", "protocol peers pubsub execution command ."),
             Map.entry("server.peer", "frame ."),
             Map.entry("server.store", ". json rocksdb"),
             Map.entry("server.log", "disk block ."),

@@ -29,9 +29,11 @@ public final class CommandTable {
                         CatalogCommands.all(),
                         ListingCommands.all(),
                         ScriptCommands.all(),
+                        SlowLog.all(),
                         TransactionCommands.all())
                 .flatMap(List::stream)
                 .forEach(spec -> byName.put(spec.name(), spec));
+        byName.replaceAll((_, spec) -> SubcommandHelp.addTo(spec));
         return Map.copyOf(byName);
     }
 

@@ -125,7 +125,7 @@ final class CompareAndSet {
         cluster.write(request, cluster.settings().commandTimeoutMillis(), outcome -> {
             switch (outcome) {
                 case Outcome.Applied applied -> {
-                    ackTracker.applied(partition, request.key(), applied);
+                    ackTracker.applied(partition, applied);
                     callback.accept(reply.apply(applied));
                 }
                 case Outcome.ConditionFailed _ -> retry();
