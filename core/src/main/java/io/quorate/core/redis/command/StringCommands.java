@@ -51,20 +51,24 @@ final class StringCommands {
         return before;
     }
 
-    /** As in Redis, the expiry time is validated only if the key exists. */
+    /** As in Redis, an option may be repeated, and the expiry time is validated only if the key exists. */
     private static Reply getEx(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes key = arguments.at(1);
-        boolean persists = arguments.count() == 3 && arguments.word(2).equals("PERSIST");
-        Optional<ExpiryOption.Form> form =
-                arguments.count() == 4 ? ExpiryOption.Form.named(arguments.word(2)) : Optional.empty();
-        if (arguments.count() > 2 && !persists && form.isEmpty()) {
-            throw Errors.syntax();
+        String option = arguments.count() > 2 ? arguments.word(2) : "";
+        boolean persists = option.equals("PERSIST");
+        Optional<ExpiryOption.Form> form = ExpiryOption.Form.named(option);
+        for (int index = 2; index < arguments.count(); index += persists ? 1 : 2) {
+            if (!arguments.word(index).equals(option)
+                    || !(persists || (form.isPresent() && index + 1 < arguments.count()))) {
+                throw Errors.syntax();
+            }
         }
         Reply value = Values.reply(keyspace, key);
         if (persists) {
             ExpiryCommands.persist(keyspace, key);
         } else if (form.isPresent() && keyspace.exists(key)) {
-            ExpiryCommands.expire(keyspace, key, ExpiryOption.option(arguments, form.get(), 3, keyspace));
+            ExpiryCommands.expire(
+                    keyspace, key, ExpiryOption.option(arguments, form.get(), arguments.count() - 1, keyspace));
         }
         return value;
     }

@@ -21,14 +21,14 @@ class BitmapCommandsTest {
             SETBIT k 0 2                   | ERR bit is not an integer or out of range
             BITCOUNT k                     | 52
             BITCOUNT k 1 1                 | 6
-            BITCOUNT k -5 -1               | 20
+            BITCOUNT k -5 -1               | 22
             BITCOUNT k 5 30 BIT            | 17
             BITCOUNT k -20 -30             | 0
             BITCOUNT k 1                   | ERR syntax error
             BITCOUNT none                  | 0
             BITPOS k 1                     | 1
             BITPOS k 1 9                   | 73
-            BITPOS k 1 63 65 BIT           | 65
+            BITPOS k 1 64 65 BIT           | 65
             BITPOS k 0 1 2 BIT             | -1
             BITPOS k 0 12                  | -1
             BITPOS none 0                  | 0

@@ -126,7 +126,7 @@ final class CatalogCommands {
         for (Bytes name : names) {
             infos.add(CommandTable.find(Arguments.word(name))
                     .map(CatalogCommands::info)
-                    .orElseGet(Reply.NullArray::new));
+                    .orElse(Reply.NULL));
         }
         return new Reply.Array(infos);
     }
