@@ -94,8 +94,10 @@ public final class CommittedLog {
                 checkSessionWrite(index, stateKey, renew.record());
                 record(index, stateKey, Optional.of(renew.record()));
             }
-            case Change.Clear _ -> {
-                keys.forEach(stateKey -> record(index, stateKey, Optional.empty()));
+            case Change.Clear clear -> {
+                keys.stream()
+                        .filter(stateKey -> clear.keys().contains(stateKey.key()))
+                        .forEach(stateKey -> record(index, stateKey, Optional.empty()));
                 cleared.add(index);
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}

@@ -106,7 +106,7 @@ final class SimulatedStore {
         }
         switch (work) {
             case Effect.Flush flush -> {
-                disk.write(flush.meta(), flush.table().clears(), flush.table().sorted());
+                disk.write(flush.meta(), flush.table().cleared(), flush.table().sorted());
                 worker.submit(core -> core.flushed(partition, flush.table(), worker.now()));
             }
             case Effect.OpenSnapshot opened -> {

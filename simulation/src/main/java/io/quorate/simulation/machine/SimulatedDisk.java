@@ -5,6 +5,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
@@ -154,7 +155,7 @@ public final class SimulatedDisk {
         return recovery;
     }
 
-    public void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
+    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes) {
         Stored current = stored.get(meta.partition());
         if (current != null && meta.generation() < current.meta().generation()) {
             return;
@@ -168,8 +169,8 @@ public final class SimulatedDisk {
                 || meta.generation() > current.meta().generation()) {
             unreadable.remove(meta.partition());
         }
-        if (clears) {
-            records.keySet().removeIf(key -> key.space() == Space.KEYS);
+        if (!cleared.isEmpty()) {
+            records.keySet().removeIf(key -> key.space() == Space.KEYS && cleared.contains(key.key()));
         }
         SortedMap<StateKey, Record> changed = records;
         for (StoredChange change : changes) {
