@@ -17,4 +17,6 @@ public sealed interface ClientReply {
     record Scanned(ScanOutcome outcome) implements ClientReply {}
 
     record Watched(WatchOutcome outcome) implements ClientReply {}
+
+    record Fed(FeedOutcome outcome) implements ClientReply {}
 }

@@ -176,4 +176,27 @@ public sealed interface ClientRequest {
             return new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail));
         }
     }
+
+    /** Reads pub/sub messages for all subscribers of a worker, which checks the permissions of each at delivery. */
+    record Feed(FeedRequest request) implements ClientRequest {
+        @Override
+        public int partition(Partitioning partitioning) {
+            return request.partition();
+        }
+
+        @Override
+        public boolean isAllowedBy(Permissions permissions) {
+            return true;
+        }
+
+        @Override
+        public String describe() {
+            return "read messages";
+        }
+
+        @Override
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Fed(new FeedOutcome.NotServed(problem, detail));
+        }
+    }
 }

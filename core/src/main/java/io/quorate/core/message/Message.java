@@ -1,6 +1,7 @@
 package io.quorate.core.message;
 
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.redis.Reply;
 import java.util.List;
 
 /**
@@ -67,6 +68,12 @@ public sealed interface Message {
 
     /** Leader → gateway. */
     record ForwardReply(ForwardedReply reply) implements Message {}
+
+    /** Worker → worker, from feature level 4. */
+    record Query(long id, PeerQuery query) implements Message {}
+
+    /** The reply to the {@link Query} with that ID. */
+    record Answer(long id, Reply reply) implements Message {}
 
     /** Between the active controller and a worker. */
     record Backup(BackupMessage content) implements Message {}

@@ -1,4 +1,4 @@
-/** Watches across partitions, and the positions from which they resume. */
+/** Watches and pub/sub feeds across partitions, and the positions from which they resume. */
 @NullMarked
 package io.quorate.core.watch;
 

@@ -26,6 +26,7 @@ import io.quorate.core.message.DirectiveReply.LeaseReleased;
 import io.quorate.core.message.DirectiveReply.NotHeld;
 import io.quorate.core.message.DirectiveReply.TermTooOld;
 import io.quorate.core.message.Message;
+import io.quorate.core.message.Message.Answer;
 import io.quorate.core.message.Message.Backup;
 import io.quorate.core.message.Message.Controllers;
 import io.quorate.core.message.Message.DirectiveReplies;
@@ -33,8 +34,9 @@ import io.quorate.core.message.Message.Directives;
 import io.quorate.core.message.Message.HeartbeatAck;
 import io.quorate.core.message.Message.IdleHeartbeat;
 import io.quorate.core.message.Message.MapChanged;
+import io.quorate.core.message.Message.Query;
 
-/** The layouts of the messages between controllers and workers. {@link MessageCodecV1} uses the tags 4 to 7 and 11. */
+/** The layouts of the messages that are not on the hot path. {@link MessageCodecV1} uses the tags 4 to 7 and 11. */
 final class ControlCodecV1 {
     private static final int MAX_CONTROLLERS = 16;
 
@@ -126,7 +128,15 @@ final class ControlCodecV1 {
                     Controllers.class,
                     f -> new Controllers(f.field(list(MAX_CONTROLLERS, NAME), Controllers::addresses))),
             variant(12, Backup.class, f -> new Backup(f.field(BackupCodecV1.MESSAGE, Backup::content))),
-            variant(13, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITH_REGIONS, MapChanged::map))));
+            variant(13, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITH_REGIONS, MapChanged::map))),
+            variant(
+                    14,
+                    Query.class,
+                    f -> new Query(f.field(LONG, Query::id), f.field(PubSubCodecV1.QUERY, Query::query))),
+            variant(
+                    15,
+                    Answer.class,
+                    f -> new Answer(f.field(LONG, Answer::id), f.field(PubSubCodecV1.REPLY, Answer::reply))));
 
     private ControlCodecV1() {}
 }

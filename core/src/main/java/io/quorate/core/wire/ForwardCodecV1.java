@@ -11,6 +11,8 @@ import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.redis.RunOutcome;
@@ -21,7 +23,7 @@ import io.quorate.core.redis.RunRequest;
  * <pre>
  * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
  * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
- *         | RUN: request
+ *         | RUN: request | FEED: feed
  * reply   = kind:u8 requestId (NOT_LEADER: term | others: outcome)
  * </pre>
  */
@@ -33,6 +35,7 @@ final class ForwardCodecV1 {
     private static final int WRITE_WITH_OPTIONS = 5;
     private static final int READ_LOCAL = 6;
     private static final int RUN = 7;
+    private static final int FEED = 8;
 
     private static final int WRITTEN = 1;
     private static final int READ_REPLY = 2;
@@ -40,6 +43,7 @@ final class ForwardCodecV1 {
     private static final int SCANNED = 4;
     private static final int WATCHED = 5;
     private static final int RAN = 6;
+    private static final int FED = 7;
 
     private ForwardCodecV1() {}
 
@@ -61,6 +65,10 @@ final class ForwardCodecV1 {
             case ClientRequest.Run(RunRequest run) -> {
                 head(writer, RUN, request);
                 RunCodecV1.writeRequest(writer, run);
+            }
+            case ClientRequest.Feed(FeedRequest feed) -> {
+                head(writer, FEED, request);
+                PubSubCodecV1.request(feed.partition()).write(writer, feed);
             }
             case ClientRequest.Scan(ScanRequest scan) -> {
                 head(writer, SCAN, request);
@@ -95,6 +103,7 @@ final class ForwardCodecV1 {
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
             case RUN -> new ClientRequest.Run(RunCodecV1.readRequest(reader, partition));
+            case FEED -> new ClientRequest.Feed(PubSubCodecV1.request(partition).read(reader));
             case SCAN -> new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader));
             case WATCH ->
                 new ClientRequest.Watch(WatchCodecV1.request(partition).read(reader));
@@ -127,6 +136,10 @@ final class ForwardCodecV1 {
                 replyHead(writer, RAN, requestId);
                 RunCodecV1.writeOutcome(writer, outcome);
             }
+            case ClientReply.Fed(FeedOutcome outcome) -> {
+                replyHead(writer, FED, requestId);
+                PubSubCodecV1.OUTCOME.write(writer, outcome);
+            }
             case ClientReply.Scanned(ScanOutcome outcome) -> {
                 replyHead(writer, SCANNED, requestId);
                 ScanCodecV1.OUTCOME.write(writer, outcome);
@@ -151,6 +164,7 @@ final class ForwardCodecV1 {
             case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
             case RAN -> new ClientReply.Ran(RunCodecV1.readOutcome(reader));
+            case FED -> new ClientReply.Fed(PubSubCodecV1.OUTCOME.read(reader));
             case SCANNED -> new ClientReply.Scanned(ScanCodecV1.OUTCOME.read(reader));
             case WATCHED -> new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader));
             default -> throw reader.unknown("forwarded reply kind", kind);

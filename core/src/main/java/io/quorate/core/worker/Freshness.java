@@ -66,7 +66,11 @@ final class Freshness {
             case ClientReply.Written(Outcome.Applied applied)
             when !request.request.isRetryable() ->
                 addProof(partition, request.receivedNanos, Positions.of(applied.revision()));
-            case ClientReply.Written _, ClientReply.Ran _, ClientReply.Scanned _, ClientReply.Watched _ -> {}
+            case ClientReply.Written _,
+                    ClientReply.Ran _,
+                    ClientReply.Scanned _,
+                    ClientReply.Watched _,
+                    ClientReply.Fed _ -> {}
         }
     }
 

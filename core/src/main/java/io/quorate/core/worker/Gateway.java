@@ -297,7 +297,10 @@ final class Gateway {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
             request.abandonAtNanos = Long.MAX_VALUE;
-            park(request, context.nanos() + (request.isWatch() ? WATCH_RETRY_NANOS : RETRY_NANOS));
+            park(
+                    request,
+                    context.nanos()
+                            + (request.request instanceof ClientRequest.Watch ? WATCH_RETRY_NANOS : RETRY_NANOS));
         }
     }
 
@@ -341,7 +344,7 @@ final class Gateway {
             case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
             case ClientReply.Ran(RunOutcome outcome) -> completeRun(request, outcome);
-            case ClientReply.Scanned _, ClientReply.Watched _ -> finish(request, response);
+            case ClientReply.Scanned _, ClientReply.Watched _, ClientReply.Fed _ -> finish(request, response);
         }
     }
 

@@ -111,7 +111,7 @@ final class GatewayRequest {
     }
 
     boolean isWatch() {
-        return request instanceof ClientRequest.Watch;
+        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed;
     }
 
     boolean isWrite() {

@@ -30,6 +30,7 @@ final class ScenarioText {
             case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);
             case ClientReply.Watched(WatchOutcome outcome) -> of(outcome);
             case ClientReply.Ran(RunOutcome outcome) -> outcome.toString();
+            case ClientReply.Fed fed -> fed.outcome().toString();
         };
     }
 

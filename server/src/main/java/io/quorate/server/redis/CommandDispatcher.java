@@ -12,6 +12,7 @@ import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.CommandTable;
 import io.quorate.server.redis.command.Preparation;
 import io.quorate.server.redis.command.Prepared;
+import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.List;
 import java.util.Locale;
@@ -89,6 +90,11 @@ final class CommandDispatcher {
             if (!spec.get().acceptsArity(arguments.count())) {
                 throw Errors.arity(arguments.name());
             }
+            Optional<Reply> forSubscriber = PubSubCommands.whileSubscribed(arguments, client);
+            if (forSubscriber.isPresent()) {
+                reply(family, System.nanoTime(), forSubscriber.get());
+                return;
+            }
             if (client.hasInvalidDatabase() && family.accessesKeys()) {
                 ended = true;
                 throw new CommandException(
@@ -131,7 +137,8 @@ final class CommandDispatcher {
             // As in Redis, invalid arguments are reported when the transaction executes.
             prepared = Prepared.known(refused.reply());
         }
-        if (transaction.isPresent() && !(prepared instanceof Prepared.Control)) {
+        if (transaction.isPresent()
+                && !(prepared instanceof Prepared.Control || prepared instanceof Prepared.Deferred)) {
             reply(family, startNanos, transactions.queue(transaction.get(), spec, prepared, bytes));
             return;
         }
@@ -139,7 +146,10 @@ final class CommandDispatcher {
             case Prepared.Immediate(var reply) -> reply(family, startNanos, reply.get());
             case Prepared.Keyed keyed ->
                 send(
-                        spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed),
+                        timed(
+                                spec,
+                                arguments,
+                                spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed)),
                         family,
                         startNanos,
                         bytes);
@@ -148,12 +158,47 @@ final class CommandDispatcher {
                 pipeline.addExclusive(
                         client.protocol(),
                         bytes,
-                        callback -> task.run(cluster, client.ackTracker(), metered(family, startNanos, callback)));
+                        timed(
+                                spec,
+                                arguments,
+                                callback ->
+                                        task.run(cluster, client.ackTracker(), metered(family, startNanos, callback))));
             }
             case Prepared.Authentication(int protocol, var work) ->
                 pipeline.addExclusive(protocol, bytes, callback -> work.accept(metered(family, startNanos, callback)));
-            case Prepared.Control(Prepared.Action action) -> control(action, family, startNanos, bytes);
+            case Prepared.Deferred(var work) ->
+                pipeline.addExclusive(
+                        client.protocol(),
+                        bytes,
+                        timed(
+                                spec,
+                                arguments,
+                                callback -> work.accept(resolved ->
+                                        resume(spec, resolved, bytes, metered(family, startNanos, callback)))));
+            case Prepared.Control(Prepared.Action action) -> control(action, spec, arguments, startNanos, bytes);
         }
+    }
+
+    /** Continues a deferred command, which is still the only one that runs. */
+    private void resume(CommandSpec<Preparation> spec, Prepared resolved, int bytes, Consumer<Reply> callback) {
+        Optional<ClientState.Transaction> transaction = client.transaction();
+        if (transaction.isPresent()) {
+            callback.accept(transactions.queue(transaction.get(), spec, resolved, bytes));
+        } else if (resolved instanceof Prepared.Keyed keyed) {
+            try {
+                calls.of(keyed).start(callback);
+                pipeline.advance();
+            } catch (CommandException refused) {
+                callback.accept(refused.reply());
+            }
+        } else {
+            callback.accept(((Prepared.Immediate) resolved).reply().get());
+        }
+    }
+
+    /** Reports the work to the slow log. */
+    private Pipeline.Work timed(CommandSpec<?> spec, Arguments arguments, Pipeline.Work work) {
+        return callback -> work.start(client.registry().slowLog().timed(client, spec, arguments, callback));
     }
 
     private void reply(CommandFamily family, long startNanos, Reply reply) {
@@ -181,7 +226,8 @@ final class CommandDispatcher {
         work.start(metered(family, startNanos, pipeline.add(client.protocol(), bytes)));
     }
 
-    private void control(Prepared.Action action, CommandFamily family, long startNanos, int bytes) {
+    private void control(Prepared.Action action, CommandSpec<?> spec, Arguments arguments, long startNanos, int bytes) {
+        CommandFamily family = spec.family();
         switch (action) {
             case MULTI -> reply(family, startNanos, transactions.begin());
             case DISCARD -> reply(family, startNanos, transactions.discard());
@@ -189,7 +235,7 @@ final class CommandDispatcher {
             case EXEC -> {
                 int queuedBytes =
                         client.transaction().map(ClientState.Transaction::bytes).orElse(0);
-                send(transactions.exec(), family, startNanos, bytes + queuedBytes);
+                send(timed(spec, arguments, transactions.exec()), family, startNanos, bytes + queuedBytes);
             }
             case RESET -> {
                 client.reset();

@@ -5,6 +5,7 @@ import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.Lanes;
 import io.quorate.server.redis.execution.RedisLimits;
+import io.quorate.server.redis.pubsub.Subscriptions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
@@ -136,7 +137,9 @@ final class Pipeline {
             if (first == exclusive) {
                 exclusive = null;
             }
-            out.accept(new Completed(first.reply, first.version));
+            if (!first.reply.equals(Subscriptions.CONFIRMED)) {
+                out.accept(new Completed(first.reply, first.version));
+            }
         }
     }
 

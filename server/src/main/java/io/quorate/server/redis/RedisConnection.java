@@ -13,6 +13,7 @@ import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
 import io.quorate.server.redis.protocol.ReplyWriter;
+import io.quorate.server.redis.pubsub.Subscriber;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -54,6 +55,7 @@ final class RedisConnection {
     private final CommandDispatcher dispatcher;
     private @Nullable ByteBuf out;
     private boolean flushScheduled;
+    private boolean isHeld;
     private boolean writing;
     private long unsentBytes;
     private boolean paused;
@@ -75,7 +77,8 @@ final class RedisConnection {
                 String.valueOf(socket.localAddress()),
                 shared.clients(),
                 caller -> new Cluster(shared.service(), shared.settings(), caller, this::after, this::fail),
-                shared.positions());
+                shared.positions(),
+                new Messages());
         this.pipeline = new Pipeline(
                 shared.limits(),
                 client.cluster(),
@@ -168,6 +171,7 @@ final class RedisConnection {
     }
 
     private void applyBackpressure() {
+        updatePermits();
         accountInput();
         boolean full = open && (waitsForPermit || !pipeline.hasCapacity());
         if (full != paused && open) {
@@ -215,9 +219,36 @@ final class RedisConnection {
         scheduleFlush();
     }
 
+    /** Writes pub/sub messages between the replies. */
+    private final class Messages implements Subscriber.Output {
+        @Override
+        public void push(Reply reply) {
+            // Further messages would keep a closing connection open.
+            if (!closesWhenWritten || !pipeline.isEmpty()) {
+                writeReply(new Pipeline.Completed(reply, client.protocol()));
+            }
+        }
+
+        @Override
+        public long unsentBytes() {
+            return unsentBytes;
+        }
+
+        @Override
+        public void hold(boolean held) {
+            isHeld = held;
+            scheduleFlush();
+        }
+
+        @Override
+        public void abort() {
+            RedisConnection.this.abort();
+        }
+    }
+
     /** Coalesces the replies of one event loop iteration into one write. */
     private void scheduleFlush() {
-        if (!flushScheduled && !writing && open) {
+        if (!flushScheduled && !writing && !isHeld && open) {
             flushScheduled = true;
             shared.context().runOnContext(_ -> flush());
         }
@@ -226,7 +257,7 @@ final class RedisConnection {
     private void flush() {
         flushScheduled = false;
         ByteBuf chunk = out;
-        if (!open || chunk == null) {
+        if (!open || isHeld || chunk == null) {
             return;
         }
         out = null;
@@ -291,6 +322,7 @@ final class RedisConnection {
             counted = 0;
             updatePermits();
             shared.clients().remove(client);
+            client.subscriptions().closed(client.subscriber());
             ByteBuf left = out;
             if (left != null) {
                 left.release();

@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.WorkerService;
+import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.PositionSource;
 import io.quorate.server.redis.command.ScanPositions;
@@ -86,6 +87,7 @@ public final class WorkerRedis {
                 new ReceivedBytes(limits.receivingBytes()),
                 new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run())),
                 meter);
+        ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 
     /** Starts listening. Completes with the port, or fails with a message for the operator. */
@@ -142,6 +144,7 @@ public final class WorkerRedis {
     private void tick() {
         long now = System.nanoTime();
         List.copyOf(connections).forEach(each -> each.tick(now));
+        settings.shared().subscriptions().checkPermissions();
     }
 
     /** Resolves one of this worker's SCAN cursors for another worker. Called on the event loop. */

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -13,8 +14,10 @@ import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.protocol.InlineParser;
 import io.quorate.server.redis.protocol.ReplyWriter;
+import io.quorate.server.redis.pubsub.Subscriber;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A Redis connection without a socket, which captures the replies. */
-final class FakeConnection {
+final class FakeConnection implements Subscriber.Output {
     static final ScriptEngine SCRIPTS = new LuaEngine();
     static final RedisSettings SETTINGS = settings(7_001, false, false, AccessService.OPEN);
 
@@ -36,11 +39,19 @@ final class FakeConnection {
     final List<String> fetchedCursors = new ArrayList<>();
 
     Optional<Bytes> positionElsewhere = Optional.empty();
+    boolean isAborted;
+    private boolean isHeld;
     private final ByteBuf out = Unpooled.buffer();
+    private final ClientState client;
     private final Pipeline pipeline;
     private final CommandDispatcher dispatcher;
 
     static RedisSettings settings(int port, boolean strictMultikey, boolean allowFlush, AccessService access) {
+        return settings(port, strictMultikey, allowFlush, access, new FakePeers().add("w1", SCRIPTS));
+    }
+
+    static RedisSettings settings(
+            int port, boolean strictMultikey, boolean allowFlush, AccessService access, SharedState shared) {
         return new RedisSettings(
                 "127.0.0.1",
                 port,
@@ -53,7 +64,7 @@ final class FakeConnection {
                 _ -> {},
                 access,
                 _ -> Optional.empty(),
-                SCRIPTS);
+                shared);
     }
 
     FakeConnection(FakeKeyspace cluster) {
@@ -66,13 +77,14 @@ final class FakeConnection {
             fetchedCursors.add(address);
             whenAnswered.accept(new PositionSource.Result.Known(positionElsewhere));
         });
-        ClientState client = new ClientState(
+        client = new ClientState(
                 registry.next(),
                 "127.0.0.1:50000",
                 "127.0.0.1:7001",
                 registry,
                 caller -> new Cluster(cluster, settings, caller, (_, step) -> timers.addLast(step), broken::add),
-                positions);
+                positions,
+                this);
         registry.add(client);
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
@@ -104,6 +116,9 @@ final class FakeConnection {
 
     /** Returns the lines written since the last call, joined by spaces. */
     String replies() {
+        if (isHeld) {
+            return "";
+        }
         String written = out.toString(StandardCharsets.UTF_8);
         out.clear();
         return String.join(" ", Stream.of(written.split("\r\n", -1)).toList()).strip();
@@ -114,6 +129,26 @@ final class FakeConnection {
         while (!timers.isEmpty()) {
             timers.removeFirst().run();
         }
+    }
+
+    @Override
+    public void push(Reply reply) {
+        ReplyWriter.write(reply, client.protocol(), out);
+    }
+
+    @Override
+    public long unsentBytes() {
+        return out.readableBytes();
+    }
+
+    @Override
+    public void hold(boolean held) {
+        isHeld = held;
+    }
+
+    @Override
+    public void abort() {
+        isAborted = true;
     }
 
     boolean isEnded() {

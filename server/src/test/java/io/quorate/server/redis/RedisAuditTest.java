@@ -78,7 +78,8 @@ class RedisAuditTest {
                 "127.0.0.1:7001",
                 new ClientRegistry(),
                 caller -> new Cluster(new FakeKeyspace(), settings, caller, (_, _) -> {}, _ -> {}),
-                new ScanPositions(System::nanoTime, (_, _, _) -> {}));
+                new ScanPositions(System::nanoTime, (_, _, _) -> {}),
+                new FakeConnection(new FakeKeyspace()));
 
         client.certified("ann");
         client.certified("ann");

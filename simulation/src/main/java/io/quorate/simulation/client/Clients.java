@@ -186,7 +186,7 @@ public final class Clients {
 
     public void onResponse(long requestId, ClientReply response) {
         switch (response) {
-            case ClientReply.Ran _ -> throw new IllegalStateException("no Redis request was sent");
+            case ClientReply.Ran _, ClientReply.Fed _ -> throw new IllegalStateException("no Redis request was sent");
             case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);

@@ -154,7 +154,7 @@ public final class Captions {
             case ClientReply.Read(ReadOutcome.Found found) ->
                 Answer.done("value " + text(found.record().value()));
             case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("not found");
-            case ClientReply.Watched _, ClientReply.Ran(RunOutcome.Done _) -> Answer.done("");
+            case ClientReply.Watched _, ClientReply.Fed _, ClientReply.Ran(RunOutcome.Done _) -> Answer.done("");
             case ClientReply.Ran(RunOutcome.Unknown _) -> Answer.UNKNOWN;
             case ClientReply.Written _, ClientReply.Read _, ClientReply.Ran _, ClientReply.Scanned _ -> Answer.REFUSED;
         };

@@ -9,6 +9,7 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Directive;
+import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
 import io.quorate.core.port.Expiries;
@@ -38,7 +39,7 @@ import java.util.List;
  *     detects a lost quorum.
  * <li>Writes: {@link Writes} evaluates them into the {@link Batch}, {@link WriteResponder} responds, and {@link
  *     WriteTracer} adds timings on request. {@link Runs} evaluates Redis commands.
- * <li>Reads: {@link Reads}, {@link Scans} and {@link Watches} use the {@link Lease} to prove that no other leader
+ * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
  * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
  *     BackupFeed} streams committed entries to a backup.
@@ -62,6 +63,7 @@ public final class Leader {
     private final Runs runs;
     private final Scans scans;
     private final Watches watches;
+    private final Feeds feeds;
     private final ExpirySweeper sweeper;
     private final BackupFeed backupFeed;
     private final BarrierQueue barrierQueue;
@@ -86,6 +88,7 @@ public final class Leader {
         this.runs = new Runs(replica, context, term, batch, lease, limits, notifications);
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
+        this.feeds = new Feeds(replica, context, lease);
         this.sweeper = new ExpirySweeper(replica, context, batch, notifications);
         this.backupFeed = new BackupFeed(replica, context, lease);
         this.barrierQueue = new BarrierQueue(replica, context);
@@ -132,6 +135,7 @@ public final class Leader {
             case ClientRequest.Run(RunRequest run) -> runs.run(origin, run, deadlineNanos);
             case ClientRequest.Scan(ScanRequest scan) -> scans.scan(origin, scan, deadlineNanos);
             case ClientRequest.Watch(WatchRequest watch) -> watches.watch(origin, watch, deadlineNanos);
+            case ClientRequest.Feed(FeedRequest feed) -> feeds.handle(origin, feed, deadlineNanos);
         }
     }
 
@@ -173,6 +177,7 @@ public final class Leader {
         }
         replica.committed(committed);
         establishIfReady();
+        feeds.poll();
         writes.respondToCommitted();
         runs.respondToCommitted();
         reads.advanced();
@@ -239,6 +244,7 @@ public final class Leader {
         reads.tick();
         lease.tick();
         watches.tick();
+        feeds.poll();
         barrierQueue.tick();
         if (established) {
             sweeper.tick();
@@ -263,6 +269,7 @@ public final class Leader {
         lease.stepDown();
         reads.stepDown();
         watches.stepDown();
+        feeds.stepDown();
         barrierQueue.close();
         term.peers().forEach(replicator::release);
     }

@@ -144,6 +144,11 @@ public interface Rules {
         return applied;
     }
 
+    /** Returns the last index whose pub/sub messages a subscriber may receive. */
+    default long publishedUpTo(long applied, long last) {
+        return applied;
+    }
+
     /** Returns the index after which a watch resumes. */
     default long watchedAfter(long seen, long barrier) {
         return seen;

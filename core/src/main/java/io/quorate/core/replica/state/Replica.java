@@ -33,6 +33,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
     private final StoreReads storeReads;
     private final OrphanedWrites orphans;
     private final LogClock clock;
+    private final MessageRing messages;
     private int generation;
     private long term;
     private long termSequence;
@@ -63,6 +64,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         this.storeReads = new StoreReads(this, context);
         this.orphans = new OrphanedWrites(responder);
         this.clock = new LogClock(context);
+        this.messages = new MessageRing(context.messages, commitIndex, context.nanos());
     }
 
     public ReplicaLog log() {
@@ -79,6 +81,10 @@ public final class Replica implements WorkerContext.DurabilityListener {
 
     public StoreReads storeReads() {
         return storeReads;
+    }
+
+    public MessageRing messages() {
+        return messages;
     }
 
     public LogClock clock() {
@@ -175,6 +181,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         while (table.applied().index() < Math.min(commitIndex, log.last().index()) && !installing) {
             Entry entry = log.entryAt(table.applied().index() + 1);
             table.apply(entry);
+            messages.applied(entry, context.nanos());
             orphans.applied(entry);
             role.applied(entry);
             context.progressed.set(partition);
@@ -241,6 +248,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         flushedTerm = meta.term();
         flushedPosition = meta.applied();
         table.reset(meta);
+        messages.reset(meta.applied().index(), context.nanos());
         if (!keepSuffix) {
             persist(new LogRecord.BaseSet(partition, generation, meta.applied()));
             log.reset(meta.applied());
@@ -253,6 +261,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
     /** Cancels the replica's requests and store work, because it is being dropped. */
     public void retire() {
         orphans.skippedThrough(Long.MAX_VALUE);
+        messages.reset(commitIndex, context.nanos());
         storeReads.drop();
         store.finish();
     }

@@ -28,6 +28,9 @@ public final class WorkerContext {
     /** Each replica retains at least the configured bytes divided by this, memory permitting. */
     private static final int MIN_RETAINED_DIVISOR = 4;
 
+    /** The retained pub/sub messages of all replicas may use the memory for transfers divided by this. */
+    private static final int MESSAGES_DIVISOR = 2;
+
     /** Is notified when its records are durable. */
     interface DurabilityListener {
         /** Records the durable sequence number; returns whether it advanced. */
@@ -56,6 +59,7 @@ public final class WorkerContext {
     public final long incarnation;
     public final WorkerSettings settings;
     public final Rules rules;
+    final MessageRing.Pool messages;
     public final ScriptScheduler scripts = new ScriptScheduler(this);
     public RedisEnvironment redis = RedisEnvironment.NONE;
 
@@ -107,6 +111,7 @@ public final class WorkerContext {
         this.incarnation = incarnation;
         this.settings = settings;
         this.rules = rules;
+        this.messages = new MessageRing.Pool(settings.transferBytes() / MESSAGES_DIVISOR);
         this.lastSequence = lastSequence;
         this.durableSequence = lastSequence;
         this.retainedBytes = settings.retainedBytes();

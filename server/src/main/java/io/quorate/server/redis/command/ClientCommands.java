@@ -3,23 +3,25 @@ package io.quorate.server.redis.command;
 import static io.quorate.core.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.CommandSpec;
+import io.quorate.server.redis.peers.PeerQueries;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** CLIENT: connection metadata and introspection. */
-final class ClientCommands {
-    /** The only client type in Quorate. */
+public final class ClientCommands {
     private static final String NORMAL = "NORMAL";
-
-    private static final Set<String> TYPES = Set.of(NORMAL, "MASTER", "REPLICA", "SLAVE", "PUBSUB");
+    private static final String PUBSUB = "PUBSUB";
+    private static final Set<String> TYPES = Set.of(NORMAL, "MASTER", "REPLICA", "SLAVE", PUBSUB);
 
     private ClientCommands() {}
 
@@ -73,39 +75,62 @@ final class ClientCommands {
         });
     }
 
-    /** Lists the clients of this worker only. */
+    /** Answers the CLIENT LIST of other workers. */
+    public static void serve(PeerQueries peers, ClientRegistry registry) {
+        peers.serve(PeerQuery.Kind.CLIENTS, (_, type) -> new Reply.Verbatim(lines(registry, ofType(type))));
+    }
+
+    /** Lists the clients of all workers. IDs are unique only within a worker, so they select among this one's clients. */
     private static Prepared list(Arguments arguments, ClientState client) throws CommandException {
         if (!client.rights().monitor()) {
             client.auditDenial("CLIENT LIST");
             throw Errors.notAllowed("client|list");
         }
-        Predicate<ClientState> wanted = listed(arguments);
-        return new Prepared.Immediate(() -> new Reply.Verbatim(client.registry().all().stream()
-                .filter(wanted)
-                .map(ClientState::line)
-                .collect(Collectors.joining())));
+        if (arguments.count() > 3 && arguments.word(2).equals("ID")) {
+            Set<Long> ids = new HashSet<>();
+            for (Bytes given : arguments.from(3)) {
+                ids.add(Arguments.number(given).orElseThrow(() -> new CommandException("ERR Invalid client ID")));
+            }
+            return new Prepared.Immediate(
+                    () -> new Reply.Verbatim(lines(client.registry(), each -> ids.contains(each.id()))));
+        }
+        List<Bytes> type = type(arguments);
+        Supplier<String> own = () -> lines(client.registry(), ofType(type));
+        if (!client.cluster().isUpgraded()) {
+            return new Prepared.Immediate(() -> new Reply.Verbatim(own.get()));
+        }
+        return Prepared.later(callback -> client.settings()
+                .shared()
+                .peers()
+                .askAll(
+                        new PeerQuery(PeerQuery.Kind.CLIENTS, type),
+                        answers -> new Reply.Verbatim(answers.stream()
+                                .map(answer -> answer instanceof Reply.Verbatim(String text) ? text : "")
+                                .collect(Collectors.joining("", own.get(), ""))),
+                        callback));
     }
 
-    private static Predicate<ClientState> listed(Arguments arguments) throws CommandException {
+    /** Returns the type that is asked for, or nothing for all types. */
+    private static List<Bytes> type(Arguments arguments) throws CommandException {
         if (arguments.count() == 2) {
-            return _ -> true;
+            return List.of();
         }
-        String filter = arguments.word(2);
-        if (filter.equals("TYPE") && arguments.count() == 4) {
-            String type = arguments.word(3);
-            if (!TYPES.contains(type)) {
-                throw new CommandException("ERR Unknown client type '" + Errors.abbreviate(arguments.at(3)) + "'");
-            }
-            return _ -> type.equals(NORMAL);
-        }
-        if (!filter.equals("ID") || arguments.count() == 3) {
+        if (arguments.count() != 4 || !arguments.word(2).equals("TYPE")) {
             throw Errors.syntax();
         }
-        Set<Long> ids = new HashSet<>();
-        for (Bytes given : arguments.from(3)) {
-            ids.add(Arguments.number(given).orElseThrow(() -> new CommandException("ERR Invalid client ID")));
+        if (!TYPES.contains(arguments.word(3))) {
+            throw new CommandException("ERR Unknown client type '" + Errors.abbreviate(arguments.at(3)) + "'");
         }
-        return each -> ids.contains(each.id());
+        return arguments.from(3);
+    }
+
+    private static Predicate<ClientState> ofType(List<Bytes> type) {
+        return client -> type.isEmpty()
+                || Arguments.word(type.getFirst()).equals(client.subscriber().isSubscribed() ? PUBSUB : NORMAL);
+    }
+
+    private static String lines(ClientRegistry registry, Predicate<ClientState> wanted) {
+        return registry.all().stream().filter(wanted).map(ClientState::line).collect(Collectors.joining());
     }
 
     private static Prepared setInfo(Arguments arguments, ClientState client) throws CommandException {

@@ -10,6 +10,9 @@ import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.protocol.ReplyWriter;
+import io.quorate.server.redis.pubsub.Subscriber;
+import io.quorate.server.redis.pubsub.Subscriptions;
+import io.quorate.server.redis.pubsub.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +102,7 @@ public final class ClientState {
     private final Cluster cluster;
     private final RedisSettings settings;
     private final ScanPositions positions;
+    private final Subscriber subscriber;
     private final long startNanos = System.nanoTime();
     private final AckTracker ackTracker = new AckTracker();
     private Watched watched = new Watched();
@@ -119,7 +123,8 @@ public final class ClientState {
             String local,
             ClientRegistry registry,
             Function<Supplier<Caller>, Cluster> cluster,
-            ScanPositions positions) {
+            ScanPositions positions,
+            Subscriber.Output output) {
         this.id = id;
         this.remote = remote;
         this.local = local;
@@ -127,6 +132,7 @@ public final class ClientState {
         this.cluster = cluster.apply(this::caller);
         this.settings = this.cluster.settings();
         this.positions = positions;
+        this.subscriber = new Subscriber(output, this::rights);
         this.caller = Caller.anonymous(address());
     }
 
@@ -183,6 +189,14 @@ public final class ClientState {
 
     public RedisSettings settings() {
         return settings;
+    }
+
+    public Subscriber subscriber() {
+        return subscriber;
+    }
+
+    public Subscriptions subscriptions() {
+        return settings.shared().subscriptions();
     }
 
     ScanPositions positions() {
@@ -262,6 +276,7 @@ public final class ClientState {
     /** Restores the state of a new connection. */
     public void reset() {
         end();
+        subscriptions().clear(subscriber);
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
         select(0);
@@ -272,12 +287,19 @@ public final class ClientState {
     String line() {
         int queued = transaction == null ? -1 : transaction.commands().size();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name=" + Errors.abbreviate(name) + " age="
-                + (System.nanoTime() - startNanos) / 1_000_000_000 + " flags=" + (transaction == null ? 'N' : 'x')
-                + " db=" + database + " multi=" + queued + " watch="
+                + (System.nanoTime() - startNanos) / 1_000_000_000 + " flags=" + flags()
+                + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
+                + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
+                + " multi=" + queued + " watch="
                 + watched.revisions().size() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
                 + " user=" + user() + " lib-name=" + Errors.abbreviate(library) + " lib-ver="
                 + Errors.abbreviate(libraryVersion)
-                + " resp=" + protocol + "\n";
+                + " resp=" + protocol + " worker=" + settings.shared().peers().self() + "\n";
+    }
+
+    private String flags() {
+        String flags = (subscriber.isSubscribed() ? "P" : "") + (transaction == null ? "" : "x");
+        return flags.isEmpty() ? "N" : flags;
     }
 }

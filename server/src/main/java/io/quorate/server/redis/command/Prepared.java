@@ -30,6 +30,12 @@ public sealed interface Prepared {
      */
     record Authentication(int protocol, Consumer<Consumer<Reply>> work) implements Prepared {}
 
+    /**
+     * Needs the answers of other workers first, and then becomes an {@link Immediate} or a {@link Keyed} command. The
+     * connection's later commands wait for that, also inside a transaction.
+     */
+    record Deferred(Consumer<Consumer<Prepared>> work) implements Prepared {}
+
     /** Changes the state of the connection. */
     record Control(Action action) implements Prepared {}
 
@@ -45,6 +51,11 @@ public sealed interface Prepared {
     /** Asynchronous work that must call back exactly once. */
     interface Task {
         void run(Cluster cluster, AckTracker ackTracker, Consumer<Reply> callback);
+    }
+
+    /** Returns a command whose reply the other workers provide. */
+    static Prepared later(Consumer<Consumer<Reply>> work) {
+        return new Deferred(callback -> work.accept(reply -> callback.accept(known(reply))));
     }
 
     static Prepared known(Reply reply) {

@@ -13,10 +13,13 @@ import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.core.redis.command.LeaderCommand;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.redis.command.ScriptCalls;
+import io.quorate.server.redis.peers.SharedScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** EVAL, EVALSHA and SCRIPT. The gateway compiles a script and sends its SHA-1 to the leader. */
 final class ScriptCommands {
@@ -26,12 +29,15 @@ final class ScriptCommands {
     private ScriptCommands() {}
 
     static List<CommandSpec<Preparation>> all() {
-        return List.of(
-                eval("EVAL", "EVALSHA", "Runs a Lua script."),
-                eval("EVAL_RO", "EVALSHA_RO", "Runs a Lua script that only reads."),
-                evalSha("EVALSHA"),
-                evalSha("EVALSHA_RO"),
-                SCRIPT.keyless("SCRIPT", -2, "Manages the script cache.", ScriptCommands::script));
+        return Stream.concat(
+                        PubSubCommands.all().stream(),
+                        Stream.<CommandSpec<Preparation>>of(
+                                eval("EVAL", "EVALSHA", "Runs a Lua script."),
+                                eval("EVAL_RO", "EVALSHA_RO", "Runs a Lua script that only reads."),
+                                evalSha("EVALSHA"),
+                                evalSha("EVALSHA_RO"),
+                                SCRIPT.keyless("SCRIPT", -2, "Manages the script cache.", ScriptCommands::script)))
+                .toList();
     }
 
     private static CommandSpec<LeaderCommand> atLeader(String name) {
@@ -42,7 +48,9 @@ final class ScriptCommands {
         CommandSpec<LeaderCommand> spec = atLeader(bySha1);
         return new CommandSpec<>(name, spec.arity(), SCRIPT, spec.flags(), 0, 0, 0, summary, (arguments, client) -> {
             ScriptCalls.keyCount(arguments);
-            return call(spec, arguments, client.cluster().scripts().load(arguments.at(1)));
+            ScriptEngine.Program program = client.cluster().scripts().load(arguments.at(1));
+            client.settings().shared().scripts().shareIfNew(program);
+            return call(spec, arguments, program);
         });
     }
 
@@ -53,11 +61,18 @@ final class ScriptCommands {
                 return Prepared.known(Errors.NO_SCRIPT);
             }
             ScriptCalls.keyCount(arguments);
-            return client.cluster()
+            Bytes sha1 = sha1(arguments.at(1));
+            Optional<ScriptEngine.Program> cached = client.cluster().scripts().find(sha1);
+            if (cached.isPresent()) {
+                return call(spec, arguments, cached.get());
+            }
+            return new Prepared.Deferred(callback -> client.settings()
+                    .shared()
                     .scripts()
-                    .find(sha1(arguments.at(1)))
-                    .map(program -> call(spec, arguments, program))
-                    .orElseGet(() -> Prepared.known(Errors.NO_SCRIPT));
+                    .fetch(
+                            sha1,
+                            fetched -> callback.accept(fetched.map(program -> call(spec, arguments, program))
+                                    .orElseGet(() -> Prepared.known(Errors.NO_SCRIPT)))));
         });
     }
 
@@ -76,25 +91,43 @@ final class ScriptCommands {
     }
 
     private static Prepared script(Arguments arguments, ClientState client) throws CommandException {
-        ScriptEngine scripts = client.cluster().scripts();
-        return switch (arguments.word(1)) {
+        SharedScripts scripts = client.settings().shared().scripts();
+        String subcommand = arguments.word(1);
+        boolean hasArity = switch (subcommand) {
+            case "LOAD" -> arguments.count() == 3;
+            case "EXISTS" -> arguments.count() >= 3;
+            case "KILL" -> arguments.count() == 2;
+            default -> true;
+        };
+        if (!hasArity) {
+            throw Errors.arity("script|" + subcommand);
+        }
+        return switch (subcommand) {
             case "LOAD" -> {
-                if (arguments.count() != 3) {
-                    throw Errors.arity("script|load");
-                }
-                yield Prepared.known(
-                        new Reply.Bulk(scripts.load(arguments.at(2)).sha1()));
+                ScriptEngine.Program program = scripts.engine().load(arguments.at(2));
+                yield Prepared.later(
+                        callback -> scripts.share(program, () -> callback.accept(new Reply.Bulk(program.sha1()))));
             }
             case "EXISTS" ->
-                Prepared.known(new Reply.Array(arguments.from(2).stream()
-                        .map(each -> Reply.flag(scripts.find(sha1(each)).isPresent()))
-                        .toList()));
-            case "FLUSH" -> {
-                scripts.flush();
-                yield Prepared.known(Reply.OK);
-            }
+                Prepared.later(callback -> scripts.exist(
+                        arguments.from(2).stream().map(ScriptCommands::sha1).toList(), callback));
+            case "FLUSH" -> flush(arguments, client);
             case "KILL" -> throw new CommandException("NOTBUSY No scripts in execution right now.");
             default -> throw Errors.subcommand("SCRIPT", arguments.at(1));
         };
+    }
+
+    /** The cache is shared by all users, so only an administrator may empty it. */
+    private static Prepared flush(Arguments arguments, ClientState client) throws CommandException {
+        if (!client.rights().admin()) {
+            client.auditDenial("SCRIPT FLUSH");
+            throw Errors.notAllowed("script|flush");
+        }
+        if (arguments.count() > 3
+                || (arguments.count() == 3 && !Set.of("SYNC", "ASYNC").contains(arguments.word(2)))) {
+            throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+        }
+        return new Prepared.Exclusive(
+                (_, _, callback) -> client.settings().shared().scripts().flush(callback));
     }
 }

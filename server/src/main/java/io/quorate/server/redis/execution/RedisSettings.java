@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param receivingBytes see {@link RedisLimits#receivingBytes}
  * @param opened called for each new connection before anything is read from it
  * @param user returns the user in a connection's client certificate
- * @param scripts the script cache, which the worker's leaders use too
+ * @param shared the scripts and subscriptions
  */
 public record RedisSettings(
         String host,
@@ -33,4 +33,8 @@ public record RedisSettings(
         Consumer<ChannelPipeline> opened,
         AccessService access,
         Function<ChannelPipeline, Optional<String>> user,
-        ScriptEngine scripts) {}
+        SharedState shared) {
+    public ScriptEngine scripts() {
+        return shared.scripts().engine();
+    }
+}

@@ -2,7 +2,6 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
@@ -10,6 +9,8 @@ import io.quorate.server.http.worker.WorkerHttp;
 import io.quorate.server.redis.WorkerRedis;
 import io.quorate.server.redis.command.PositionSource;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.pubsub.PubSubMetrics;
 import io.quorate.server.wiring.SecureLinks;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,6 +27,7 @@ final class ClientServers {
     private final Optional<WorkerRedis> redis;
     private final ScanPositionClient positions;
     private final LocalWorkerService door;
+    private final PubSubMetrics pubSub;
 
     ClientServers(
             Vertx vertx,
@@ -35,8 +37,9 @@ final class ClientServers {
             SecureLinks secure,
             WorkerMetering metering,
             AccessService access,
-            ScriptEngine scripts) {
+            SharedState shared) {
         this.door = service;
+        this.pubSub = shared.subscriptions().metrics();
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
                 .withRequestTimeoutMillis(options.settings().millis(Setting.REQUEST_TIMEOUT))
@@ -46,7 +49,7 @@ final class ClientServers {
                 .withAccess(access, secure);
         this.positions =
                 new ScanPositionClient(vertx, secure.nodes(), options.settings().millis(Setting.REQUEST_TIMEOUT));
-        this.redis = redis(vertx, context, service, options, secure, metering, positions, access, scripts);
+        this.redis = redis(vertx, context, service, options, secure, metering, positions, access, shared);
         this.http = new WorkerHttp(
                 vertx,
                 context,
@@ -57,7 +60,7 @@ final class ClientServers {
                 cursor -> redis.flatMap(server -> server.position(cursor)));
     }
 
-    private static long receivingBytes(WorkerOptions options) {
+    static long receivingBytes(WorkerOptions options) {
         return options.memory().workBytes() / RECEIVE_BUFFER_DIVISOR;
     }
 
@@ -70,7 +73,7 @@ final class ClientServers {
             WorkerMetering metering,
             ScanPositionClient positions,
             AccessService access,
-            ScriptEngine scripts) {
+            SharedState shared) {
         if (options.redisPort().isEmpty()) {
             return Optional.empty();
         }
@@ -86,7 +89,7 @@ final class ClientServers {
                 secure::offerRedis,
                 access,
                 secure::userAt,
-                scripts);
+                shared);
         PositionSource source = (address, cursor, whenAnswered) -> positions.fetch(
                 address,
                 cursor,
@@ -119,6 +122,6 @@ final class ClientServers {
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
     WorkerStats with(WorkerStats stats) {
-        return stats.with(http.watches(), redis.map(WorkerRedis::connections).orElse(0), door.storeStats());
+        return stats.with(http.watches(), redis.map(WorkerRedis::connections).orElse(0), pubSub, door.storeStats());
     }
 }

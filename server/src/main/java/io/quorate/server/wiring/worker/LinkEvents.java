@@ -11,21 +11,27 @@ import io.quorate.server.peer.LinkState;
 import io.quorate.server.peer.PeerEvents;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerRole;
+import io.quorate.server.redis.peers.PeerQueries;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dispatches peer messages and link events to the heartbeat sender, the backup tasks or the core. */
+/** Dispatches peer messages and link events to the heartbeat sender, the backup tasks, the Redis server or the core. */
 final class LinkEvents implements PeerEvents {
     private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
 
     private final WorkerLoop loop;
     private final AccessService access;
     private @Nullable HeartbeatSender heartbeats;
+    private @Nullable PeerQueries queries;
 
     LinkEvents(WorkerLoop loop, AccessService access) {
         this.loop = loop;
         this.access = access;
+    }
+
+    void attach(PeerQueries peers) {
+        queries = peers;
     }
 
     void start(HeartbeatSender sender) {
@@ -49,6 +55,8 @@ final class LinkEvents implements PeerEvents {
             case Message.HeartbeatAck ack when heartbeats != null -> heartbeats.acknowledged(from.id(), ack);
             case Message.Controllers controllers
             when heartbeats != null -> heartbeats.controllers(controllers.addresses());
+            case Message.Query query when queries != null -> queries.received(from.id(), query);
+            case Message.Answer answer when queries != null -> queries.received(from.id(), answer);
             case Message.Backup backup -> loop.backup(from.id(), backup.content());
             case Message.Forward forward -> forwarded(from, Caller.anonymous(from.id()), forward.request(), message);
             case Message.ForwardAsUser forward ->
@@ -85,6 +93,9 @@ final class LinkEvents implements PeerEvents {
 
     @Override
     public void linkChanged(String peerId, LinkState state) {
+        if (queries != null) {
+            queries.linkChanged(peerId, state instanceof LinkState.Connected);
+        }
         switch (state) {
             case LinkState.Connected _ -> {
                 reached(peerId);

@@ -106,7 +106,11 @@ final class LocalWorkerService implements WorkerService {
             case ClientReply.Ran(RunOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Ran(RunOutcome.Unknown _) -> "unknown";
             case ClientReply.Ran(RunOutcome.Done done) when done.acks() > 0 -> "applied";
-            case ClientReply.Read _, ClientReply.Ran _, ClientReply.Scanned _, ClientReply.Watched _ -> "served";
+            case ClientReply.Read _,
+                    ClientReply.Ran _,
+                    ClientReply.Scanned _,
+                    ClientReply.Watched _,
+                    ClientReply.Fed _ -> "served";
         };
     }
 

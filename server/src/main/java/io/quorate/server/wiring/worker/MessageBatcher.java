@@ -6,6 +6,7 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
@@ -28,6 +29,8 @@ final class MessageBatcher {
 
     /** A batch is also sent early at this count, which small messages reach first. */
     private static final int FRAME_MESSAGES = 16_384;
+
+    private static final String CONGESTED = "the connection between the workers is congested";
 
     private static final class Batch<T> {
         private List<T> items = new ArrayList<>();
@@ -104,6 +107,13 @@ final class MessageBatcher {
     void forwardReply(String worker, ForwardedReply reply) {
         if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Watched(WatchOutcome outcome))) {
             watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, outcome));
+        } else if (reply
+                        instanceof
+                        ForwardedReply.Replied(long requestId, ClientReply.Fed(FeedOutcome.Messages messages))
+                && !messages.entries().isEmpty()
+                && !links.replyWritable(worker)) {
+            FeedOutcome congested = new FeedOutcome.NotServed(Problem.OVERLOADED, CONGESTED);
+            links.reply(worker, encoded(new ForwardedReply.Replied(requestId, new ClientReply.Fed(congested))));
         } else {
             links.reply(worker, encoded(reply));
         }
@@ -114,7 +124,7 @@ final class MessageBatcher {
                 !(reply.outcome() instanceof WatchOutcome.Changes(var changes, var _, var _)) || changes.isEmpty();
         Bytes encoded = isSmall || links.replyWritable(worker)
                 ? encoded(reply)
-                : encoded(notServed(reply, Problem.OVERLOADED, "the connection between the workers is congested"));
+                : encoded(notServed(reply, Problem.OVERLOADED, CONGESTED));
         links.reply(
                 worker,
                 encoded.length() <= PeerLimits.MAX_FRAME_BYTES

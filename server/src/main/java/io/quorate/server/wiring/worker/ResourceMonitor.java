@@ -162,6 +162,7 @@ final class ResourceMonitor {
                 0,
                 0,
                 0,
+                WorkerStats.NONE.pubSub(),
                 StoreStats.NONE);
     }
 

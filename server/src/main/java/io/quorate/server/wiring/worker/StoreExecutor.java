@@ -145,7 +145,7 @@ final class StoreExecutor {
         int partition = work.partition();
         switch (work) {
             case Effect.Flush flush -> {
-                store.write(flush.meta(), flush.table().clears(), flush.table().sorted());
+                store.write(flush.meta(), flush.table().cleared(), flush.table().sorted());
                 if (!flush.meta().present()) {
                     damaged.remove(partition);
                 }

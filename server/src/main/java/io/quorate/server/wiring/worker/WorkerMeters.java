@@ -3,6 +3,8 @@ package io.quorate.server.wiring.worker;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quorate.server.redis.pubsub.PubSubMetrics;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -58,6 +60,7 @@ public final class WorkerMeters {
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
         meters.gauge(
                 "quorate.redis.connections", "Number of open Redis client connections.", WorkerStats::redisConnections);
+        meters.bindPubSub();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
         meters.counter(
                 "quorate.log.records",
@@ -71,6 +74,27 @@ public final class WorkerMeters {
                 "quorate.log.sync.seconds",
                 "Time spent writing and syncing log blocks.",
                 current -> current.log().syncNanosTotal() / 1e9);
+    }
+
+    private void bindPubSub() {
+        gauge(
+                "quorate.redis.subscriptions",
+                "Number of pub/sub subscriptions of this worker's clients.",
+                current -> current.pubSub().subscriptions());
+        counter(
+                "quorate.redis.messages",
+                "Pub/sub messages sent to subscribers.",
+                current -> current.pubSub().messages());
+        for (PubSubMetrics.Reason reason : PubSubMetrics.Reason.values()) {
+            FunctionCounter.builder(
+                            "quorate.redis.subscribers.disconnected",
+                            stats,
+                            supplier -> supplier.get().pubSub().disconnected(reason))
+                    .description(
+                            "Subscribers disconnected for not reading, for missed messages or for lost permissions.")
+                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
     }
 
     private void gauge(String name, String description, ToDoubleFunction<WorkerStats> value) {

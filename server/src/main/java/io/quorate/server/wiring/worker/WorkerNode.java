@@ -10,6 +10,7 @@ import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.lua.LuaEngine;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.access.Authenticator;
 import io.quorate.server.http.outgoing.HeartbeatClient;
@@ -20,6 +21,7 @@ import io.quorate.server.peer.PeerLinks;
 import io.quorate.server.peer.PeerRole;
 import io.quorate.server.peer.PeerSettings;
 import io.quorate.server.peer.TcpPeerNetwork;
+import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
 import io.quorate.server.wiring.Clock;
@@ -156,7 +158,7 @@ public final class WorkerNode {
                 .open(Optional.of(new HostPort(options.host(), options.peerPort())), this::peerIdentity, events)
                 .compose(opened -> {
                     links = opened;
-                    return startServers(metering);
+                    return startServers(metering, opened);
                 })
                 .map(ports -> {
                     startServices(ports);
@@ -172,13 +174,15 @@ public final class WorkerNode {
                 Math.min(standard.maxQueuedBytes(), options.memory().workBytes() / PEER_QUEUE_DIVISOR));
     }
 
-    private Future<ClientServers.Bound> startServers(WorkerMetering metering) {
+    private Future<ClientServers.Bound> startServers(WorkerMetering metering, PeerLinks opened) {
         LocalWorkerService service =
                 new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
-        WorkerRedisEnvironment redis = new WorkerRedisEnvironment(disk.store(), authenticator);
-        loop.core().attach(redis);
+        SharedState shared = new RedisPeers(context, loop, opened)
+                .createState(id(), new LuaEngine(), ClientServers.receivingBytes(options));
+        events.attach(shared.peers());
+        loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared));
         ClientServers created =
-                new ClientServers(vertx, context, service, options, secure, metering, authenticator, redis.scripts());
+                new ClientServers(vertx, context, service, options, secure, metering, authenticator, shared);
         servers = created;
         return created.start();
     }

@@ -11,10 +11,11 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.lua.LuaEngine;
+import io.quorate.server.redis.execution.SharedState;
+import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import java.util.Optional;
 
-/** Gives a worker's leaders its scripts, its access rules and a fast path to its store. Confined to the event loop. */
+/** Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the event loop. */
 final class WorkerRedisEnvironment implements RedisEnvironment {
 
     /** A read that takes longer has waited for the disk. */
@@ -23,18 +24,22 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     /** After a slow read the reader threads take over for this multiple of its duration. */
     private static final int BACKOFF_FACTOR = 10;
 
-    private final ScriptEngine scripts = new LuaEngine();
+    private final ScriptEngine scripts;
+    private final SubscriptionCounts counts;
     private final KeyValueStore store;
     private final AccessService access;
     private long notBeforeNanos = System.nanoTime();
 
-    WorkerRedisEnvironment(KeyValueStore store, AccessService access) {
+    WorkerRedisEnvironment(KeyValueStore store, AccessService access, SharedState shared) {
+        this.scripts = shared.scripts().engine();
+        this.counts = shared.subscriptions().counts();
         this.store = store;
         this.access = access;
     }
 
-    ScriptEngine scripts() {
-        return scripts;
+    @Override
+    public long subscribers(Bytes channel, boolean isShard) {
+        return counts.reached(channel, isShard);
     }
 
     @Override

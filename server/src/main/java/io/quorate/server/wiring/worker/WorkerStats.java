@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.log.LogStats;
+import io.quorate.server.redis.pubsub.PubSubMetrics;
 
 /**
  * A worker's statistics, sampled on the event loop about once a second and readable from any thread.
@@ -33,13 +34,28 @@ public record WorkerStats(
         int watches,
         long changesWatched,
         int redisConnections,
+        PubSubMetrics pubSub,
         StoreStats store) {
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
-            0, 0, 0, 0, 0, -1, false, 0, 0, new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false), 0, 0, 0, StoreStats.NONE);
+            0,
+            0,
+            0,
+            0,
+            0,
+            -1,
+            false,
+            0,
+            0,
+            new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false),
+            0,
+            0,
+            0,
+            new PubSubMetrics(),
+            StoreStats.NONE);
 
     /** Adds the statistics of the client servers and the store. */
-    WorkerStats with(WatchMetrics watched, int connectionsOfRedis, StoreStats ofStore) {
+    WorkerStats with(WatchMetrics watched, int connectionsOfRedis, PubSubMetrics ofPubSub, StoreStats ofStore) {
         return new WorkerStats(
                 partitionsHeld,
                 partitionsLed,
@@ -54,6 +70,7 @@ public record WorkerStats(
                 watched.open(),
                 watched.changes(),
                 connectionsOfRedis,
+                ofPubSub,
                 ofStore);
     }
 }

@@ -1,0 +1,32 @@
+package io.quorate.core.message;
+
+/** Asks a partition's leader for pub/sub messages, from feature level 4. Positions are valid on every later leader. */
+public sealed interface FeedRequest {
+    /** How long a leader has to answer, not counting the wait of a long poll. */
+    int ANSWER_MILLIS = 1_000;
+
+    int partition();
+
+    /** The timeout with which the request must be submitted. */
+    long timeoutMillis();
+
+    /** A long poll for the messages after an entry. */
+    record Poll(int partition, long afterIndex, int waitMillis) implements FeedRequest {
+        @Override
+        public long timeoutMillis() {
+            return (long) waitMillis + ANSWER_MILLIS;
+        }
+    }
+
+    /**
+     * A linearizable read of the end of the committed log.
+     *
+     * @param agoMillis if not 0, asks for a position that precedes the messages of this much time
+     */
+    record FindEnd(int partition, long agoMillis) implements FeedRequest {
+        @Override
+        public long timeoutMillis() {
+            return ANSWER_MILLIS;
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.quorate.core.message;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+
+/** What a worker asks the other workers about their Redis clients and scripts, from feature level 4. Numbers are decimal. */
+public record PeerQuery(Kind kind, List<Bytes> arguments) {
+    /** The order is part of the wire format. */
+    public enum Kind {
+        /** Replaces the sender's subscription counts. The arguments are pairs of a topic and its count. */
+        ALL_COUNTS,
+        /** Changes some of the sender's subscription counts. */
+        CHANGED_COUNTS,
+        /** Returns the number of subscribers of each topic. */
+        SUBSCRIBERS,
+        /** Returns the names of the topics that match a topic whose name is a glob pattern. */
+        TOPICS,
+        /** Returns the lines of CLIENT LIST, for the given type of client if there is one. */
+        CLIENTS,
+        /** Caches the script with the given source. */
+        LOAD_SCRIPT,
+        /** Returns the source of the script with the given SHA-1, or null. */
+        FETCH_SCRIPT,
+        /** Returns 1 or 0 for each SHA-1. */
+        HAS_SCRIPTS,
+        FLUSH_SCRIPTS
+    }
+
+    public PeerQuery {
+        arguments = List.copyOf(arguments);
+    }
+}

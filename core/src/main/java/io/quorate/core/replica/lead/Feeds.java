@@ -1,0 +1,152 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Publication;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedOutcome.Published;
+import io.quorate.core.message.FeedRequest;
+import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.state.MessageRing;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Serves the pub/sub feeds of the workers from the replica's {@link MessageRing}. Returning messages needs no lease,
+ * because committed entries are final. Reporting the end of the log, or that a position is unknown, does.
+ */
+final class Feeds {
+    /** A reply takes no further entry once it has this size. */
+    private static final long REPLY_BYTES = 1 << 20;
+
+    /**
+     * A feed learns of entries without messages within this time. A replica that restarts or installs a snapshot cannot
+     * serve a feed whose position is older than its own.
+     */
+    private static final long PROGRESS_NANOS = 500 * Now.NANOS_PER_MILLI;
+
+    private static final class Waiting {
+        final Origin origin;
+        final long afterIndex;
+        long untilNanos;
+
+        Waiting(Origin origin, long afterIndex, long untilNanos) {
+            this.origin = origin;
+            this.afterIndex = afterIndex;
+            this.untilNanos = untilNanos;
+        }
+    }
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private final Lease lease;
+    private final List<Waiting> waiting = new ArrayList<>();
+
+    Feeds(Replica replica, WorkerContext context, Lease lease) {
+        this.replica = replica;
+        this.context = context;
+        this.lease = lease;
+    }
+
+    void handle(Origin origin, FeedRequest request, long deadlineNanos) {
+        switch (request) {
+            case FeedRequest.FindEnd find -> confirm(origin, deadlineNanos, end(find.agoMillis()));
+            case FeedRequest.Poll poll
+            when poll.afterIndex() > replica.log().last().index() -> confirm(origin, deadlineNanos, gone());
+            case FeedRequest.Poll poll -> {
+                long untilNanos = Math.min(deadlineNanos, context.nanos() + poll.waitMillis() * Now.NANOS_PER_MILLI);
+                await(new Waiting(origin, poll.afterIndex(), untilNanos));
+            }
+        }
+    }
+
+    private FeedOutcome end(long agoMillis) {
+        if (agoMillis == 0) {
+            return new FeedOutcome.End(replica.messages().lastIndex(), applied());
+        }
+        OptionalLong index = replica.messages().indexBefore(context.nanos() - agoMillis * Now.NANOS_PER_MILLI);
+        return index.isEmpty() ? gone() : new FeedOutcome.End(index.getAsLong(), index.getAsLong());
+    }
+
+    private FeedOutcome gone() {
+        return new FeedOutcome.NotServed(
+                Problem.POSITION_GONE,
+                "the leader of partition " + replica.partition + " does not retain the messages that come next");
+    }
+
+    private void confirm(Origin origin, long deadlineNanos, FeedOutcome outcome) {
+        lease.confirm(new Lease.Claim(
+                origin,
+                context.nanos(),
+                deadlineNanos,
+                () -> respond(origin, outcome),
+                detail -> respond(origin, new FeedOutcome.NotServed(Problem.NO_QUORUM, detail))));
+    }
+
+    private void await(Waiting poll) {
+        waiting.removeIf(other -> other.origin.equals(poll.origin));
+        if (waiting.size() >= context.settings.maxWaiting()) {
+            String detail = "too many feeds are waiting in partition " + replica.partition;
+            respond(poll.origin, new FeedOutcome.NotServed(Problem.OVERLOADED, detail));
+        } else if (!respondIfDue(poll)) {
+            waiting.add(poll);
+        }
+    }
+
+    /** Responds to the polls that have messages or have waited long enough. */
+    void poll() {
+        waiting.removeIf(this::respondIfDue);
+    }
+
+    private boolean respondIfDue(Waiting poll) {
+        MessageRing ring = replica.messages();
+        if (!ring.hasAllAfter(poll.afterIndex)) {
+            respond(poll.origin, gone());
+            return true;
+        }
+        List<Published> entries = ring.after(poll.afterIndex, REPLY_BYTES);
+        long upTo = Math.max(poll.afterIndex, applied());
+        if (!entries.isEmpty() && entries.getLast().index() < ring.lastIndex()) {
+            upTo = entries.getLast().index();
+        } else {
+            // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
+            long end =
+                    context.rules.publishedUpTo(applied(), replica.log().last().index());
+            while (upTo < end) {
+                List<Publication> publications =
+                        MessageRing.publications(replica.log().entryAt(++upTo));
+                if (!publications.isEmpty()) {
+                    entries.add(new Published(upTo, publications));
+                }
+            }
+        }
+        if (!entries.isEmpty() || poll.untilNanos <= context.nanos()) {
+            respond(poll.origin, new FeedOutcome.Messages(entries, upTo));
+            return true;
+        }
+        if (upTo > poll.afterIndex) {
+            poll.untilNanos = Math.min(poll.untilNanos, context.nanos() + PROGRESS_NANOS);
+        }
+        context.wakeBy(poll.untilNanos);
+        return false;
+    }
+
+    /** Sends each feed its current position, from which it resumes on the next leader. */
+    void stepDown() {
+        waiting.forEach(poll -> poll.untilNanos = context.nanos());
+        poll();
+    }
+
+    private long applied() {
+        return replica.table().applied().index();
+    }
+
+    private void respond(Origin origin, FeedOutcome outcome) {
+        replica.responder().respond(origin, new ClientReply.Fed(outcome));
+    }
+}

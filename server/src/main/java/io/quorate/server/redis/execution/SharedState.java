@@ -1,0 +1,31 @@
+package io.quorate.server.redis.execution;
+
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.server.redis.peers.PeerQueries;
+import io.quorate.server.redis.peers.Scheduler;
+import io.quorate.server.redis.peers.SharedScripts;
+import io.quorate.server.redis.pubsub.SubscriptionCounts;
+import io.quorate.server.redis.pubsub.Subscriptions;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The Redis state that a worker keeps in memory and shares with the other workers. Its leaders use it too, so it exists
+ * even if the worker has no Redis port.
+ */
+public record SharedState(PeerQueries peers, SharedScripts scripts, Subscriptions subscriptions) {
+    /** See {@link Subscriptions#Subscriptions} for the last two parameters. */
+    public static SharedState of(
+            PeerQueries peers,
+            Scheduler scheduler,
+            ScriptEngine engine,
+            BiConsumer<FeedRequest, Consumer<FeedOutcome>> leaders,
+            long maxUnsentBytes) {
+        return new SharedState(
+                peers,
+                new SharedScripts(engine, peers),
+                new Subscriptions(leaders, new SubscriptionCounts(peers, scheduler), scheduler, maxUnsentBytes));
+    }
+}

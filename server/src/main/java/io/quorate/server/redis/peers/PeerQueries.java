@@ -1,0 +1,252 @@
+package io.quorate.server.redis.peers;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.PeerQuery;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.replica.state.Responder;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Sends a query to all other workers over the peer links, and answers theirs. Nothing is sent below feature level 4.
+ * Confined to the event loop.
+ */
+public final class PeerQueries {
+    /** How long a query waits for its answers. */
+    public static final long TIMEOUT_MILLIS = 1_000;
+
+    /** How long {@link #askAll} tries. This outlasts a failover, and the keepalive timeout of a link to a lost machine. */
+    public static final long ALL_TIMEOUT_MILLIS = 10_000;
+
+    private static final long RETRY_MILLIS = 200;
+
+    /** Further queries are not sent, and complete without answers. */
+    static final int MAX_PENDING = 16_384;
+
+    /** The worker's view of the cluster, and its links. */
+    public interface Network {
+        ClusterMap map();
+
+        /** Whether the cluster has reached feature level 4. */
+        boolean isUpgraded();
+
+        /** Returns false if the message was dropped. */
+        boolean send(String worker, Message.Query query);
+
+        void send(String worker, Message.Answer answer);
+    }
+
+    /** Answers one kind of query. */
+    public interface Handler {
+        Reply answer(String worker, List<Bytes> arguments);
+    }
+
+    private record Pending(Set<String> awaited, SortedMap<String, Reply> answers, Runnable onEnd) {}
+
+    private final String self;
+    private final Network network;
+    private final Scheduler scheduler;
+    private final Map<PeerQuery.Kind, Handler> handlers = new EnumMap<>(PeerQuery.Kind.class);
+    private final Map<Long, Pending> pending = new HashMap<>();
+    private final Set<String> connected = new TreeSet<>();
+
+    /** The workers that have let a query time out. No query waits for them until they answer again. */
+    private final Set<String> silent = new TreeSet<>();
+
+    /** The workers for which a call of {@link #onMissed} is scheduled. */
+    private final Set<String> missed = new TreeSet<>();
+
+    private Consumer<String> onMissed = _ -> {};
+    private long lastId;
+
+    public PeerQueries(String self, Network network, Scheduler scheduler) {
+        this.self = self;
+        this.network = network;
+        this.scheduler = scheduler;
+    }
+
+    public String self() {
+        return self;
+    }
+
+    /** A kind without a handler is answered with null. */
+    public void serve(PeerQuery.Kind kind, Handler handler) {
+        handlers.put(kind, handler);
+    }
+
+    /** Calls the listener for a worker that may have missed queries, once it can be reached again. */
+    public void onMissed(Consumer<String> listener) {
+        onMissed = listener;
+    }
+
+    public boolean isConnected(String worker) {
+        return connected.contains(worker);
+    }
+
+    public boolean isRegistered(String worker) {
+        return network.map().workers().containsKey(worker);
+    }
+
+    /** Sends the query to one worker, and ignores its answer. */
+    public void tell(String worker, PeerQuery query) {
+        send(worker, new Message.Query(++lastId, query));
+    }
+
+    /** Sends the query to the connected workers, and ignores their answers. */
+    public void tellConnected(PeerQuery query) {
+        connected.forEach(worker -> tell(worker, query));
+    }
+
+    private boolean send(String worker, Message.Query query) {
+        boolean isSent = network.isUpgraded() && network.send(worker, query);
+        if (!isSent) {
+            reportMissedLater(worker);
+        }
+        return isSent;
+    }
+
+    private void reportMissedLater(String worker) {
+        if (missed.add(worker)) {
+            scheduler.after(TIMEOUT_MILLIS, () -> {
+                missed.remove(worker);
+                reportMissed(worker);
+            });
+        }
+    }
+
+    private void reportMissed(String worker) {
+        if (connected.contains(worker) && network.isUpgraded()) {
+            onMissed.accept(worker);
+        } else if (connected.contains(worker)) {
+            reportMissedLater(worker);
+        }
+    }
+
+    /** Calls back with the answers that arrive in time, by worker. */
+    public void askConnected(PeerQuery query, Consumer<SortedMap<String, Reply>> callback) {
+        SortedMap<String, Reply> answers = new TreeMap<>();
+        ask(connected, query, answers, () -> callback.accept(answers));
+    }
+
+    /**
+     * Calls back with the combined answers of all other workers that are running, or with an error that names a worker that
+     * did not answer. A worker is taken to be down if it cannot be connected to and leads no partition.
+     */
+    public void askAll(PeerQuery query, Function<Collection<Reply>, Reply> combine, Consumer<Reply> callback) {
+        long deadlineNanos = scheduler.nanos() + ALL_TIMEOUT_MILLIS * Now.NANOS_PER_MILLI;
+        SortedMap<String, Reply> answers = new TreeMap<>();
+        askUntil(deadlineNanos, query, answers, () -> {
+            Set<String> missing = missing(answers);
+            callback.accept(
+                    missing.isEmpty()
+                            ? answers.values().stream()
+                                    .filter(Reply.Failure.class::isInstance)
+                                    .findFirst()
+                                    .orElseGet(() -> combine.apply(answers.values()))
+                            : Errors.failure("TRYAGAIN worker "
+                                    + missing.iterator().next() + " did not answer" + Responder.SEE_STATUS));
+        });
+    }
+
+    private void askUntil(long deadlineNanos, PeerQuery query, SortedMap<String, Reply> answers, Runnable onEnd) {
+        Set<String> workers = missing(answers);
+        workers.retainAll(connected);
+        ask(workers, query, answers, () -> {
+            if (missing(answers).isEmpty() || scheduler.nanos() - deadlineNanos >= 0) {
+                onEnd.run();
+            } else {
+                scheduler.after(RETRY_MILLIS, () -> askUntil(deadlineNanos, query, answers, onEnd));
+            }
+        });
+    }
+
+    private Set<String> missing(Map<String, Reply> answers) {
+        Set<String> running = new TreeSet<>(connected);
+        network.map()
+                .routes()
+                .values()
+                .forEach(route -> route.leader().map(Member::worker).ifPresent(running::add));
+        running.remove(self);
+        running.removeAll(answers.keySet());
+        return running;
+    }
+
+    private void ask(Set<String> workers, PeerQuery query, SortedMap<String, Reply> answers, Runnable onEnd) {
+        long id = ++lastId;
+        Set<String> awaited = new TreeSet<>();
+        for (String worker : workers) {
+            if (pending.size() >= MAX_PENDING) {
+                reportMissedLater(worker);
+            } else if (send(worker, new Message.Query(id, query)) && !silent.contains(worker)) {
+                awaited.add(worker);
+            }
+        }
+        if (awaited.isEmpty()) {
+            onEnd.run();
+            return;
+        }
+        pending.put(id, new Pending(awaited, answers, onEnd));
+        scheduler.after(TIMEOUT_MILLIS, () -> {
+            Pending late = pending.remove(id);
+            if (late != null) {
+                silent.addAll(late.awaited());
+                late.onEnd().run();
+            }
+        });
+    }
+
+    public void received(String worker, Message.Query query) {
+        Handler handler = handlers.get(query.query().kind());
+        Reply reply;
+        try {
+            reply = handler == null
+                    ? Reply.NULL
+                    : handler.answer(worker, query.query().arguments());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            reply = Errors.failure("ERR worker " + self + " received a malformed query");
+        }
+        network.send(worker, new Message.Answer(query.id(), reply));
+    }
+
+    public void received(String worker, Message.Answer answer) {
+        silent.remove(worker);
+        Pending query = pending.get(answer.id());
+        if (query != null) {
+            query.answers().put(worker, answer.reply());
+            stopAwaiting(answer.id(), worker);
+        }
+    }
+
+    private void stopAwaiting(long id, String worker) {
+        Pending query = pending.get(id);
+        if (query != null && query.awaited().remove(worker) && query.awaited().isEmpty()) {
+            pending.remove(id);
+            query.onEnd().run();
+        }
+    }
+
+    /** The outgoing connection to a worker was established or lost. */
+    public void linkChanged(String worker, boolean isUp) {
+        silent.remove(worker);
+        if (isUp) {
+            connected.add(worker);
+            reportMissed(worker);
+        } else if (connected.remove(worker)) {
+            List.copyOf(pending.keySet()).forEach(id -> stopAwaiting(id, worker));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.quorate.server.redis.peers;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.message.PeerQuery;
+import io.quorate.core.message.PeerQuery.Kind;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.ScriptEngine.Program;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+
+/**
+ * Makes the workers' script caches act as one. A new script is sent to the other workers, so that it outlives this one,
+ * and a missing script is fetched from them, because this one may have restarted. Confined to the event loop.
+ */
+public final class SharedScripts {
+    /** How many scripts are remembered as sent. A forgotten one is merely sent again. */
+    private static final int MAX_SENT = 4_096;
+
+    private final ScriptEngine engine;
+    private final PeerQueries peers;
+    private final SequencedSet<Bytes> sent = new LinkedHashSet<>();
+
+    public SharedScripts(ScriptEngine engine, PeerQueries peers) {
+        this.engine = engine;
+        this.peers = peers;
+        peers.serve(
+                Kind.LOAD_SCRIPT,
+                (_, source) -> Reply.flag(received(source.get(0)).isPresent()));
+        peers.serve(
+                Kind.FETCH_SCRIPT,
+                (_, sha1) -> engine.find(sha1.get(0))
+                        .<Reply>map(program -> new Reply.Bulk(program.source()))
+                        .orElse(Reply.NULL));
+        peers.serve(Kind.HAS_SCRIPTS, (_, sha1s) -> new Reply.Array(cached(sha1s)));
+        peers.serve(Kind.FLUSH_SCRIPTS, (_, _) -> flushHere());
+    }
+
+    public ScriptEngine engine() {
+        return engine;
+    }
+
+    private Optional<Program> received(Bytes source) {
+        try {
+            Program program = engine.load(source);
+            markSent(program);
+            return Optional.of(program);
+        } catch (CommandException doesNotCompile) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the script had not been sent before. */
+    private boolean markSent(Program program) {
+        boolean isNew = sent.add(program.sha1());
+        if (sent.size() > MAX_SENT) {
+            sent.removeFirst();
+        }
+        return isNew;
+    }
+
+    /** Sends a new script to the other workers, without waiting for them. */
+    public void shareIfNew(Program program) {
+        if (markSent(program)) {
+            peers.tellConnected(new PeerQuery(Kind.LOAD_SCRIPT, List.of(program.source())));
+        }
+    }
+
+    /** Sends a script to the other workers, and calls back once those that can be reached have it. */
+    public void share(Program program, Runnable callback) {
+        markSent(program);
+        peers.askConnected(new PeerQuery(Kind.LOAD_SCRIPT, List.of(program.source())), _ -> callback.run());
+    }
+
+    /** Looks for a script at the other workers, and caches it. */
+    public void fetch(Bytes sha1, Consumer<Optional<Program>> callback) {
+        peers.askConnected(
+                new PeerQuery(Kind.FETCH_SCRIPT, List.of(sha1)),
+                answers -> callback.accept(answers.values().stream()
+                        .filter(Reply.Bulk.class::isInstance)
+                        .findFirst()
+                        .flatMap(source -> received(((Reply.Bulk) source).bytes()))
+                        .or(() -> engine.find(sha1))));
+    }
+
+    /** Calls back with 1 for each script that {@link #fetch} would find, and 0 for the others. */
+    public void exist(List<Bytes> sha1s, Consumer<Reply> callback) {
+        List<Reply> flags = new ArrayList<>(cached(sha1s));
+        if (!flags.contains(Reply.ZERO)) {
+            callback.accept(new Reply.Array(flags));
+            return;
+        }
+        peers.askConnected(new PeerQuery(Kind.HAS_SCRIPTS, sha1s), answers -> {
+            for (Reply answer : answers.values()) {
+                if (answer instanceof Reply.Array(List<Reply> theirs) && theirs.size() == flags.size()) {
+                    for (int at = 0; at < flags.size(); at++) {
+                        flags.set(at, theirs.get(at).equals(Reply.ONE) ? Reply.ONE : flags.get(at));
+                    }
+                }
+            }
+            callback.accept(new Reply.Array(flags));
+        });
+    }
+
+    private List<Reply> cached(List<Bytes> sha1s) {
+        return sha1s.stream()
+                .map(sha1 -> Reply.flag(engine.find(sha1).isPresent()))
+                .toList();
+    }
+
+    /** Empties the cache of every worker. */
+    public void flush(Consumer<Reply> callback) {
+        Reply flushed = flushHere();
+        peers.askAll(new PeerQuery(Kind.FLUSH_SCRIPTS, List.of()), _ -> flushed, callback);
+    }
+
+    private Reply flushHere() {
+        engine.flush();
+        sent.clear();
+        return Reply.OK;
+    }
+}

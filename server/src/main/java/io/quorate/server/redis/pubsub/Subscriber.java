@@ -1,0 +1,69 @@
+package io.quorate.server.redis.pubsub;
+
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Reply;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The subscriptions of one connection. Only {@link Subscriptions} changes them. */
+public final class Subscriber {
+    /** The connection, for what is written outside the order of its commands. */
+    public interface Output {
+        void push(Reply reply);
+
+        long unsentBytes();
+
+        /** While this is set, nothing is written to the socket. */
+        void hold(boolean isHeld);
+
+        /** Closes the connection at once. */
+        void abort();
+    }
+
+    final Output output;
+    final Supplier<Permissions> rights;
+    final Set<Topic> topics = new LinkedHashSet<>();
+    int patternCost;
+    boolean isClosed;
+
+    /** The permissions against which all topics were last checked. */
+    Permissions checked = Permissions.NONE;
+
+    private int patterns;
+    private int shardChannels;
+
+    public Subscriber(Output output, Supplier<Permissions> rights) {
+        this.output = output;
+        this.rights = rights;
+    }
+
+    public boolean isSubscribed() {
+        return !topics.isEmpty();
+    }
+
+    public int count(Topic.Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> topics.size() - patterns - shardChannels;
+            case PATTERN -> patterns;
+            case SHARD_CHANNEL -> shardChannels;
+        };
+    }
+
+    /** Adds or removes a topic; returns whether that changed anything. */
+    boolean change(Topic topic, boolean isAdded) {
+        boolean isChanged = isAdded ? topics.add(topic) : topics.remove(topic);
+        int delta = !isChanged ? 0 : isAdded ? 1 : -1;
+        patterns += topic.kind() == Topic.Kind.PATTERN ? delta : 0;
+        shardChannels += topic.kind() == Topic.Kind.SHARD_CHANNEL ? delta : 0;
+        patternCost += delta * topic.cost();
+        return isChanged;
+    }
+
+    /** Confirms a change. As in Redis, shard channels are counted apart from channels and patterns. */
+    void confirm(Topic.Kind kind, String action, Reply name) {
+        int count = kind == Topic.Kind.SHARD_CHANNEL ? shardChannels : topics.size() - shardChannels;
+        output.push(new Reply.Push(List.of(Reply.bulk(kind.prefix + action), name, new Reply.Int(count))));
+    }
+}

@@ -1,0 +1,223 @@
+package io.quorate.server.redis.pubsub;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.PeerQuery;
+import io.quorate.core.message.PeerQuery.Kind;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.peers.PeerQueries;
+import io.quorate.server.redis.peers.Scheduler;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The numbers of subscribers in the cluster. A leader must answer PUBLISH at once, so each worker sends its counts to the
+ * others whenever they change. PUBSUB asks the workers instead, and is exact. Confined to the event loop.
+ */
+public final class SubscriptionCounts {
+    /**
+     * The most steps of pattern matching for one PUBSUB CHANNELS, and for the replies to PUBLISH within one period. The
+     * estimate assumes the worst case, so ordinary patterns take a small fraction of it.
+     */
+    static final long MAX_STEPS = 16 << 20;
+
+    private static final long PERIOD_NANOS = 50 * Now.NANOS_PER_MILLI;
+
+    /** The counts of one worker. */
+    private static final class Table {
+        final Map<Topic, Integer> counts = new HashMap<>();
+        final Map<Topic, Integer> patterns = new LinkedHashMap<>();
+
+        Map<Topic, Integer> of(Topic.Kind kind) {
+            return kind == Topic.Kind.PATTERN ? patterns : counts;
+        }
+
+        void put(Topic topic, int count) {
+            of(topic.kind()).compute(topic, (_, _) -> count == 0 ? null : count);
+        }
+
+        int count(Topic topic) {
+            return of(topic.kind()).getOrDefault(topic, 0);
+        }
+    }
+
+    private final PeerQueries peers;
+    private final Scheduler scheduler;
+    private final Table local = new Table();
+    private final Map<String, Table> remote = new HashMap<>();
+    private final Map<Topic, Integer> unshared = new LinkedHashMap<>();
+    private final List<Runnable> waiting = new ArrayList<>();
+    private @Nullable List<Topic> localPatterns;
+    private long periodStartNanos;
+    private long steps;
+
+    public SubscriptionCounts(PeerQueries peers, Scheduler scheduler) {
+        this.peers = peers;
+        this.scheduler = scheduler;
+        this.periodStartNanos = scheduler.nanos();
+        peers.onMissed(worker -> peers.tell(worker, query(Kind.ALL_COUNTS, List.of(local.counts, local.patterns))));
+        peers.serve(Kind.CHANGED_COUNTS, this::received);
+        peers.serve(Kind.ALL_COUNTS, (worker, pairs) -> {
+            remote.keySet().removeIf(each -> each.equals(worker) || !peers.isRegistered(each));
+            return received(worker, pairs);
+        });
+        peers.serve(
+                Kind.SUBSCRIBERS,
+                (_, topics) -> new Reply.Array(topics.stream()
+                        .<Reply>map(topic -> new Reply.Int(local.count(Topic.decode(topic))))
+                        .toList()));
+        peers.serve(Kind.TOPICS, (_, filter) -> matching(Topic.decode(filter.get(0))));
+    }
+
+    private static PeerQuery query(Kind kind, List<Map<Topic, Integer>> tables) {
+        List<Bytes> pairs = new ArrayList<>();
+        tables.forEach(table -> table.forEach((topic, count) -> {
+            pairs.add(topic.encode());
+            pairs.add(Bytes.utf8(count.toString()));
+        }));
+        return new PeerQuery(kind, pairs);
+    }
+
+    private Reply received(String worker, List<Bytes> pairs) {
+        Table table = remote.computeIfAbsent(worker, _ -> new Table());
+        for (int at = 0; at < pairs.size(); at += 2) {
+            table.put(
+                    Topic.decode(pairs.get(at)),
+                    Integer.parseInt(pairs.get(at + 1).toString()));
+        }
+        return Reply.OK;
+    }
+
+    /** Records the number of this worker's subscribers of a topic. The changes of one iteration are sent together. */
+    void changed(Topic topic, int count) {
+        local.put(topic, count);
+        localPatterns = topic.kind() == Topic.Kind.PATTERN ? null : localPatterns;
+        if (unshared.isEmpty()) {
+            scheduler.after(0, this::share);
+        }
+        unshared.put(topic, count);
+    }
+
+    /** Calls back once the workers that can be reached have received the changes of this iteration. */
+    void whenShared(Runnable callback) {
+        if (unshared.isEmpty()) {
+            callback.run();
+        } else {
+            waiting.add(callback);
+        }
+    }
+
+    private void share() {
+        PeerQuery query = query(Kind.CHANGED_COUNTS, List.of(unshared));
+        List<Runnable> callbacks = List.copyOf(waiting);
+        unshared.clear();
+        waiting.clear();
+        peers.askConnected(query, _ -> callbacks.forEach(Runnable::run));
+    }
+
+    /** Returns an immutable list of the patterns to which this worker's clients subscribe. */
+    List<Topic> localPatterns() {
+        localPatterns = localPatterns == null ? List.copyOf(local.patterns.keySet()) : localPatterns;
+        return localPatterns;
+    }
+
+    /** Returns how many subscriptions a message reaches. Patterns are left out while they exceed {@link #MAX_STEPS}. */
+    public long reached(Bytes channel, boolean isShard) {
+        if (scheduler.nanos() - periodStartNanos > PERIOD_NANOS) {
+            periodStartNanos = scheduler.nanos();
+            steps = 0;
+        }
+        Topic topic = Topic.channel(channel, isShard);
+        long sum = reached(local, topic);
+        for (Map.Entry<String, Table> worker : remote.entrySet()) {
+            sum += peers.isConnected(worker.getKey()) ? reached(worker.getValue(), topic) : 0;
+        }
+        return sum;
+    }
+
+    private long reached(Table table, Topic channel) {
+        long sum = table.count(channel);
+        for (Map.Entry<Topic, Integer> pattern : table.patterns.entrySet()) {
+            if (channel.kind() != Topic.Kind.CHANNEL || steps > MAX_STEPS) {
+                break;
+            }
+            steps += steps(pattern.getKey(), channel.name());
+            sum += new Glob(pattern.getKey().name()).matches(channel.name()) ? pattern.getValue() : 0;
+        }
+        return sum;
+    }
+
+    private static long steps(Topic pattern, Bytes name) {
+        return pattern.name().length() + (long) pattern.cost() * name.length();
+    }
+
+    /** Replies with each channel's name and its number of subscribers in the cluster. */
+    public void subscribers(List<Topic> channels, Consumer<Reply> callback) {
+        peers.askAll(
+                new PeerQuery(
+                        Kind.SUBSCRIBERS, channels.stream().map(Topic::encode).toList()),
+                answers -> new Reply.Array(IntStream.range(0, channels.size())
+                        .boxed()
+                        .flatMap(at -> Stream.<Reply>of(
+                                new Reply.Bulk(channels.get(at).name()),
+                                new Reply.Int(local.count(channels.get(at))
+                                        + answers.stream()
+                                                .mapToLong(answer -> ((Reply.Int)
+                                                                items(answer).get(at))
+                                                        .number())
+                                                .sum())))
+                        .toList()),
+                callback);
+    }
+
+    /** Finds the names of the cluster's topics of the filter's kind that match its name, and replies with their summary. */
+    public void topics(Topic filter, Function<SortedSet<Bytes>, Reply> summary, Consumer<Reply> callback) {
+        Reply own = matching(filter);
+        if (own instanceof Reply.Failure) {
+            callback.accept(own);
+            return;
+        }
+        peers.askAll(
+                new PeerQuery(Kind.TOPICS, List.of(filter.encode())),
+                answers -> {
+                    SortedSet<Bytes> names = new TreeSet<>();
+                    Stream.concat(Stream.of(own), answers.stream())
+                            .flatMap(answer -> items(answer).stream())
+                            .forEach(name -> names.add(((Reply.Bulk) name).bytes()));
+                    return summary.apply(names);
+                },
+                callback);
+    }
+
+    private static List<Reply> items(Reply answer) {
+        return ((Reply.Array) answer).items();
+    }
+
+    private Reply matching(Topic filter) {
+        Topic pattern = new Topic(Topic.Kind.PATTERN, filter.name());
+        List<Reply> names = new ArrayList<>();
+        long taken = 0;
+        for (Topic topic : local.of(filter.kind()).keySet()) {
+            taken += topic.kind() == filter.kind() ? steps(pattern, topic.name()) : 0;
+            if (taken > MAX_STEPS) {
+                return Errors.failure("ERR the pattern takes too long to match; use a shorter one");
+            }
+            if (topic.kind() == filter.kind() && new Glob(pattern.name()).matches(topic.name())) {
+                names.add(new Reply.Bulk(topic.name()));
+            }
+        }
+        return new Reply.Array(names);
+    }
+}

@@ -1,0 +1,62 @@
+package io.quorate.server.redis.pubsub;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Glob;
+import java.util.List;
+
+/** What a client can subscribe to. It is comparable so that names with colliding hashes cannot slow a hash table. */
+public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
+    /** The order is part of the wire format. */
+    public enum Kind {
+        CHANNEL(""),
+        PATTERN("p"),
+        SHARD_CHANNEL("s");
+
+        private static final List<Kind> ALL = List.of(values());
+
+        /** What precedes "subscribe", "unsubscribe" and "message" in commands and replies. */
+        final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+    }
+
+    static Topic channel(Bytes name, boolean isShard) {
+        return new Topic(isShard ? Kind.SHARD_CHANNEL : Kind.CHANNEL, name);
+    }
+
+    /** The prefix of all its channels, for which a subscriber needs read permission. */
+    public Bytes prefix() {
+        return kind == Kind.PATTERN ? new Glob(name).prefix() : name;
+    }
+
+    /**
+     * The most steps that matching takes for each byte of a channel name: the length of a pattern from its first asterisk
+     * on, because only that part is retried, and at least 1. It is 0 for a channel.
+     */
+    int cost() {
+        int start = 0;
+        while (kind == Kind.PATTERN && start < name.length() - 1 && name.at(start) != '*') {
+            start++;
+        }
+        return kind == Kind.PATTERN ? Math.max(1, name.length() - start) : 0;
+    }
+
+    /** Returns one byte for the kind, followed by the name. */
+    Bytes encode() {
+        byte[] encoded = new byte[1 + name.length()];
+        encoded[0] = (byte) Kind.ALL.indexOf(kind);
+        name.copyTo(encoded, 1);
+        return Bytes.wrap(encoded);
+    }
+
+    static Topic decode(Bytes encoded) {
+        return new Topic(Kind.ALL.get(encoded.at(0)), encoded.slice(1, encoded.length()));
+    }
+
+    @Override
+    public int compareTo(Topic other) {
+        return kind == other.kind ? name.compareTo(other.name) : kind.compareTo(other.kind);
+    }
+}
