@@ -63,15 +63,15 @@ public final class PasswordVerifier {
     }
 
     /** The backoff after consecutive failures of one user from one address. */
-    private record Backoff(long pauseMillis, long lastNanos) {
+    private record Backoff(long delayMillis, long lastNanos) {
         static final Backoff NONE = new Backoff(0, 0);
 
         Backoff doubled(long nowNanos) {
-            return new Backoff(Math.clamp(pauseMillis * 2, MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS), nowNanos);
+            return new Backoff(Math.clamp(delayMillis * 2, MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS), nowNanos);
         }
 
         long waitMillis(long nowNanos) {
-            return pauseMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos);
+            return delayMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos);
         }
     }
 

@@ -46,14 +46,14 @@ public final class Catalog {
         if (archive.names(Archive.LABELS).isEmpty() && !pages.isEmpty()) {
             lost.put(Archive.LABELS, "the backup's label file, which holds the users and roles, is missing");
         } else {
-            unlessLost(archive::label);
+            readUnlessLost(archive::label);
         }
         for (int i = 1; i < pages.size(); i++) {
             if (number(pages.get(i)) > number(pages.get(i - 1)) + 1) {
                 lost.put("before " + pages.get(i), "the catalog page before " + pages.get(i) + " is missing");
             }
         }
-        cover(
+        rebuildCoverage(
                 switch (check) {
                     case NONE -> files();
                     case EXISTS -> checked(listed());
@@ -76,7 +76,7 @@ public final class Catalog {
                         files(),
                         file -> trusted.containsAll(file.fileNames())
                                 ? Optional.of(file)
-                                : unlessLost(() -> readBack(file)))
+                                : readUnlessLost(() -> readBack(file)))
                 .flatMap(Optional::stream);
     }
 
@@ -88,7 +88,7 @@ public final class Catalog {
         return file;
     }
 
-    private void cover(Stream<BackupFile> usable) {
+    private void rebuildCoverage(Stream<BackupFile> usable) {
         coverage = new Coverage();
         files = 0;
         bytes = 0;
@@ -99,7 +99,7 @@ public final class Catalog {
         });
     }
 
-    private <T> Optional<T> unlessLost(Supplier<T> reading) {
+    private <T> Optional<T> readUnlessLost(Supplier<T> reading) {
         try {
             return Optional.of(reading.get());
         } catch (BackupException.LostFile file) {
@@ -111,11 +111,11 @@ public final class Catalog {
     /** Retries a read without each file that turns out to be lost, since an older full backup may serve instead. */
     public <T> T retryingWithoutLostFiles(Supplier<T> reading) {
         for (int attempt = 0; attempt < MAX_RETRIES; attempt++) {
-            Optional<T> read = unlessLost(reading);
+            Optional<T> read = readUnlessLost(reading);
             if (read.isPresent()) {
                 return read.get();
             }
-            cover(files());
+            rebuildCoverage(files());
         }
         return reading.get();
     }
@@ -123,7 +123,7 @@ public final class Catalog {
     Stream<Page> pages() {
         return Archive.mapConcurrently(
                 pages.stream(),
-                name -> new Page(name, unlessLost(() -> archive.page(name)).orElse(CatalogPage.EMPTY)));
+                name -> new Page(name, readUnlessLost(() -> archive.page(name)).orElse(CatalogPage.EMPTY)));
     }
 
     Stream<BackupFile> files() {
@@ -132,10 +132,10 @@ public final class Catalog {
     }
 
     /** Returns the incremental backups that contain a matching range. */
-    Stream<Increment> increments(Predicate<EntryRange> wanted) {
+    Stream<Increment> increments(Predicate<EntryRange> matches) {
         return files().filter(Increment.class::isInstance)
                 .map(Increment.class::cast)
-                .filter(increment -> increment.ranges().stream().anyMatch(wanted));
+                .filter(increment -> increment.ranges().stream().anyMatch(matches));
     }
 
     Coverage coverage() {

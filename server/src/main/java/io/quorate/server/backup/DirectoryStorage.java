@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record DirectoryStorage(Path root, boolean durable) implements Storage {
     /** The suffix of a file that is being written, or whose writer was killed. */
-    private static final String UNFINISHED = ".new";
+    private static final String TEMPORARY_SUFFIX = ".new";
 
     /** The nodes that write to one target may run under different accounts of one group. */
     private static final FileAttribute<?> OWNER_AND_GROUP = Directories.permissions("rwxrwx---");
@@ -44,14 +44,14 @@ record DirectoryStorage(Path root, boolean durable) implements Storage {
     @Override
     public void put(String name, Bytes content) {
         Path file = root.resolve(name);
-        Path unfinished =
-                root.resolve(name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + UNFINISHED);
+        Path temporary =
+                root.resolve(name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + TEMPORARY_SUFFIX);
         try {
             try {
-                write(unfinished, content.asBuffer());
-                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+                write(temporary, content.asBuffer());
+                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             } finally {
-                Files.deleteIfExists(unfinished);
+                Files.deleteIfExists(temporary);
             }
             sync(file.resolveSibling("."));
         } catch (IOException e) {

@@ -60,11 +60,11 @@ public final class Replay implements AutoCloseable {
     private Optional<ChangeSorter.Item> change;
 
     /** @param scratch a directory with space for the changes since the full backups */
-    public Replay(Catalog catalog, RestorePoint point, Collection<Integer> wanted, Bytes prefix, Path scratch) {
+    public Replay(Catalog catalog, RestorePoint point, Collection<Integer> selected, Bytes prefix, Path scratch) {
         this.archive = catalog.archive;
         this.prefix = prefix;
         this.changes = new ChangeSorter(scratch, SORT_BYTES);
-        for (int number : wanted) {
+        for (int number : selected) {
             partitions.put(
                     number,
                     new Partition(catalog.coverage()

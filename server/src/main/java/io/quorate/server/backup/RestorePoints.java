@@ -105,20 +105,22 @@ public final class RestorePoints {
         if (span.orElse(1) < 1 || span.orElse(1) > spans.size()) {
             throw new BackupException("the backup's spans are numbered from 1 to " + spans.size());
         }
-        List<Span> among = span.isPresent() ? List.of(spans.get(span.getAsInt() - 1)) : spans;
-        return time.map(wanted -> at(wanted, among)).orElse(among.getLast().last());
+        List<Span> candidates = span.isPresent() ? List.of(spans.get(span.getAsInt() - 1)) : spans;
+        return time.map(target -> at(target, candidates))
+                .orElse(candidates.getLast().last());
     }
 
-    private Restorable at(Instant time, List<Span> among) {
-        List<Span> around = among.stream().filter(span -> span.contains(time)).toList();
-        if (around.isEmpty()) {
-            throw new BackupException(time + " is " + outside(time, among));
+    private Restorable at(Instant time, List<Span> candidates) {
+        List<Span> containing =
+                candidates.stream().filter(span -> span.contains(time)).toList();
+        if (containing.isEmpty()) {
+            throw new BackupException(time + " is " + outside(time, candidates));
         }
-        if (around.size() > 1) {
+        if (containing.size() > 1) {
             throw new BackupException("a clock was set back, so " + time
                     + " occurs more than once in the backup: select a span from 'quorate backup list' with --span");
         }
-        Span span = around.getFirst();
+        Span span = containing.getFirst();
         return time.equals(span.last().time())
                 ? span.last()
                 : all().dropWhile(restorable ->
@@ -144,12 +146,12 @@ public final class RestorePoints {
         return span.contains(from) ? at(from, List.of(span)) : span.first();
     }
 
-    private static String outside(Instant time, List<Span> among) {
-        Optional<Instant> before = among.stream()
+    private static String outside(Instant time, List<Span> candidates) {
+        Optional<Instant> before = candidates.stream()
                 .map(span -> span.last().time())
                 .filter(time::isAfter)
                 .max(Instant::compareTo);
-        Optional<Instant> after = among.stream()
+        Optional<Instant> after = candidates.stream()
                 .map(span -> span.first().time())
                 .filter(time::isBefore)
                 .min(Instant::compareTo);

@@ -44,7 +44,7 @@ final class S3Storage implements Storage {
      * Writes catalog pages without retries, because a delayed attempt could overwrite a longer version of the page.
      * {@link CatalogWriter} continues under another name instead.
      */
-    private final S3Client once;
+    private final S3Client withoutRetries;
 
     /** @param prefix empty, or ending in a slash */
     S3Storage(String bucket, String prefix, Path file) {
@@ -54,7 +54,7 @@ final class S3Storage implements Storage {
         S3Profile profile = new S3Profile(file);
         this.retrying = S3Clients.of(profile, ATTEMPTS);
         this.forCopies = S3Clients.of(profile, COPY_ATTEMPTS);
-        this.once = S3Clients.of(profile, 1);
+        this.withoutRetries = S3Clients.of(profile, 1);
     }
 
     private S3Client clientFor(String name) {
@@ -63,7 +63,7 @@ final class S3Storage implements Storage {
 
     @Override
     public void put(String name, Bytes content) {
-        S3Client client = name.startsWith(Archive.CATALOG) ? once : clientFor(name);
+        S3Client client = name.startsWith(Archive.CATALOG) ? withoutRetries : clientFor(name);
         byte[] body = content.toArray();
         String object = bucket + "/" + prefix + name;
         awaitRewriteInterval(object);

@@ -97,9 +97,9 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes) {
     }
 
     static long heapOfProcess(long machineBytes, int workers, long requestedBytes) {
-        long wanted = heapFor(1, (long) Math.ceil(requestedBytes / MAX_TABLE_FRACTION));
+        long needed = heapFor(1, (long) Math.ceil(requestedBytes / MAX_TABLE_FRACTION));
         long max = Math.max(heapFor(1, MIN_WORKER_BYTES), machineBytes / 2 / workers);
-        return Math.min(max, Math.max(DEFAULT_HEAP_BYTES, wanted));
+        return Math.min(max, Math.max(DEFAULT_HEAP_BYTES, needed));
     }
 
     private static String mebibytes(long bytes) {

@@ -40,20 +40,23 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /** Returns the version-independent block prefix at an offset, or null if there is none. */
-    @Nullable BlockPrefix prefix(long offset) throws UnreadableException {
+    @Nullable
+    BlockPrefix prefix(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         return BlockPrefix.read(window.bytes(), index);
     }
 
     /** Returns the block header at an offset, or null if there is none with this segment's ID. */
-    @Nullable BlockHeader header(long offset) throws UnreadableException {
+    @Nullable
+    BlockHeader header(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         BlockHeader header = BlockFormatV1.readHeader(window.bytes(), index);
         return header != null && header.segmentId() == segmentId ? header : null;
     }
 
     /** Returns the block header at an offset if both header and payload are valid, otherwise null. */
-    @Nullable BlockHeader intactBlock(long offset) throws UnreadableException {
+    @Nullable
+    BlockHeader intactBlock(long offset) throws UnreadableException {
         BlockHeader header = header(offset);
         if (header == null || offset + header.blockBytes() > sizeBytes) {
             return null;
@@ -137,10 +140,10 @@ final class SegmentReader implements AutoCloseable {
         }
 
         /** Loads a file range unless it is already buffered, and returns its index in {@link #bytes}. */
-        int load(SegmentFile file, long sizeBytes, long offset, int wantedBytes) throws IOException {
-            if (offset < start || offset + wantedBytes > start + length) {
+        int load(SegmentFile file, long sizeBytes, long offset, int neededBytes) throws IOException {
+            if (offset < start || offset + neededBytes > start + length) {
                 invalidate();
-                int loading = (int) Math.min(Math.max(wantedBytes, READ_AHEAD_BYTES), sizeBytes - offset);
+                int loading = (int) Math.min(Math.max(neededBytes, READ_AHEAD_BYTES), sizeBytes - offset);
                 if (loading > bytes.capacity()) {
                     bytes = SegmentFile.buffer(loading);
                 }

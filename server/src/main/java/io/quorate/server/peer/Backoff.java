@@ -11,7 +11,7 @@ final class Backoff {
     private final long maxMillis;
     private final RandomGenerator random;
     private boolean first = true;
-    private long longestMillis;
+    private long ceilingMillis;
 
     /** Both limits must be positive. */
     Backoff(long minMillis, long maxMillis, RandomGenerator random) {
@@ -23,11 +23,11 @@ final class Backoff {
     long nextMillis() {
         if (first) {
             first = false;
-            longestMillis = minMillis;
+            ceilingMillis = minMillis;
             return 0;
         }
-        longestMillis = Math.min(maxMillis, 2 * longestMillis);
-        return Math.max(minMillis, longestMillis - random.nextLong(longestMillis / 2 + 1));
+        ceilingMillis = Math.min(maxMillis, 2 * ceilingMillis);
+        return Math.max(minMillis, ceilingMillis - random.nextLong(ceilingMillis / 2 + 1));
     }
 
     /** Called once a connection is stable. */

@@ -77,9 +77,9 @@ final class IncomingLink implements PeerConnection.Listener {
             connection.close("the first frame is not a valid handshake");
             return;
         }
-        Optional<String> objection = connection.verifyIdentity(hello.self());
-        if (objection.isPresent()) {
-            connection.reject(new Rejection(RejectReason.OTHER, objection.get()));
+        Optional<String> identityError = connection.verifyIdentity(hello.self());
+        if (identityError.isPresent()) {
+            connection.reject(new Rejection(RejectReason.OTHER, identityError.get()));
             return;
         }
         switch (all.respond(hello)) {
@@ -104,13 +104,13 @@ final class IncomingLink implements PeerConnection.Listener {
     @Override
     public void lost(String reason) {
         all.lost(this);
-        String who = peer.map(identity -> "peer " + identity.id()).orElse("an unidentified peer");
+        String peerName = peer.map(identity -> "peer " + identity.id()).orElse("an unidentified peer");
         boolean closedByPeer = peer.isPresent() && reason.equals(PeerConnection.CLOSED_BY_PEER);
         if (closing || closedByPeer) {
             return;
         }
-        if (environment.logThrottle().isNew("from " + who + " " + reason)) {
-            LOG.info("Closed the connection of {} from {}: {}", who, connection.remote(), reason);
+        if (environment.logThrottle().isNew("from " + peerName + " " + reason)) {
+            LOG.info("Closed the connection of {} from {}: {}", peerName, connection.remote(), reason);
         }
     }
 }

@@ -170,16 +170,16 @@ final class OutgoingLink {
         if (!state.equals(waiting)) {
             return;
         }
-        State.Connecting dialling = new State.Connecting(waiting.attempt());
-        state = dialling;
+        State.Connecting connecting = new State.Connecting(waiting.attempt());
+        state = connecting;
         transports
                 .open(peerId, address)
-                .onSuccess(transport -> opened(dialling, transport))
-                .onFailure(failure -> connectFailed(dialling, failure));
+                .onSuccess(transport -> opened(connecting, transport))
+                .onFailure(failure -> connectFailed(connecting, failure));
     }
 
-    private void opened(State.Connecting dialling, Transport transport) {
-        if (!state.equals(dialling)) {
+    private void opened(State.Connecting connecting, Transport transport) {
+        if (!state.equals(connecting)) {
             transport.close();
             return;
         }
@@ -190,8 +190,8 @@ final class OutgoingLink {
         Future<Void> _ = connection.sendHandshake(hello);
     }
 
-    private void connectFailed(State.Connecting dialling, Throwable failure) {
-        if (!state.equals(dialling)) {
+    private void connectFailed(State.Connecting connecting, Throwable failure) {
+        if (!state.equals(connecting)) {
             return;
         }
         if (isConnectionRefused(failure)) {
@@ -228,8 +228,8 @@ final class OutgoingLink {
         report(after);
     }
 
-    private void report(LinkState how) {
-        environment.events().linkChanged(peerId, how);
+    private void report(LinkState linkState) {
+        environment.events().linkChanged(peerId, linkState);
     }
 
     private void handleHandshakeReply(State.Handshaking handshake, Frame frame) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** Opens transports: in memory to peers in the same {@code Vertx}, over TCP to all others. */
 final class Transports {
     /** The peers in this {@code Vertx}, by address. */
-    private static final String LOCAL_PEERS = "quorate.peer.neighbours";
+    private static final String LOCAL_PEERS = "quorate.peer.local";
 
     private record LocalPeer(Context context, Consumer<Transport> accept) implements Shareable {}
 

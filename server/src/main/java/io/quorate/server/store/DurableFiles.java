@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /** File operations with explicit durability. */
 public final class DurableFiles {
     /** The suffix of a temporary file. */
-    public static final String UNFINISHED = ".new";
+    public static final String TEMPORARY_SUFFIX = ".new";
 
     /** Group access is controlled by the permissions of the directory. */
-    private static final FileAttribute<?> NOT_FOR_OTHERS = Directories.permissions("rw-r-----");
+    private static final FileAttribute<?> OWNER_AND_GROUP = Directories.permissions("rw-r-----");
 
     private DurableFiles() {}
 
@@ -38,7 +38,7 @@ public final class DurableFiles {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.TRUNCATE_EXISTING,
                                 StandardOpenOption.WRITE),
-                        NOT_FOR_OTHERS);
+                        OWNER_AND_GROUP);
                 files.add(file);
                 write(file, each.getValue());
             }
@@ -52,9 +52,9 @@ public final class DurableFiles {
 
     /** Replaces a file atomically. The caller must sync the directory. */
     public static void replace(Path file, Bytes content) throws IOException {
-        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        writeAll(Map.of(unfinished, content));
-        move(unfinished, file);
+        Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+        writeAll(Map.of(temporary, content));
+        move(temporary, file);
     }
 
     /** Appends to a file and syncs it. */

@@ -60,11 +60,11 @@ public final class ReplicaStateV2 {
         long term = reader.fixed64();
         LogPosition applied = new LogPosition(reader.fixed64(), reader.fixed64());
         long logTimeMillis = reader.fixed64();
-        int remembered = isPrevious ? 0 : reader.fixed32();
+        int idempotencyRecords = isPrevious ? 0 : reader.fixed32();
         reader.fixed32();
         reader.end();
         return new ReplicaState(
-                new ReplicaMeta(partition, generation, present, term, applied, logTimeMillis, remembered),
+                new ReplicaMeta(partition, generation, present, term, applied, logTimeMillis, idempotencyRecords),
                 keyGeneration);
     }
 }

@@ -60,10 +60,10 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /** Registers {@code quorate_tls_certificate_end_time_seconds} for the certificate presented to clients. */
-    public void certificate(Supplier<Instant> ends) {
+    public void certificate(Supplier<Instant> expiry) {
         Gauge.builder(
                         "quorate.tls.certificate.end.time.seconds",
-                        () -> ends.get().getEpochSecond())
+                        () -> expiry.get().getEpochSecond())
                 .description("Expiry time of the TLS certificate, in Unix seconds.")
                 .register(registry);
     }

@@ -207,7 +207,7 @@ public final class NodeTls {
 
     private void scheduleReload() {
         if (isDue(checkedAtNanos, RELOAD_CHECK_INTERVAL_NANOS)) {
-            Thread.ofVirtual().name("new-certificate").start(this::reload);
+            Thread.ofVirtual().name("certificate-reload").start(this::reload);
         }
     }
 

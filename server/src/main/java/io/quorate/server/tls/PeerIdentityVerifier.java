@@ -19,16 +19,17 @@ final class PeerIdentityVerifier extends X509ExtendedTrustManager {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-        Optional<Subject> who = Subject.of(chain[0]);
-        if (who.filter(expected).isEmpty()) {
-            throw new UnexpectedIdentityException(who);
+        Optional<Subject> subject = Subject.of(chain[0]);
+        if (subject.filter(expected).isEmpty()) {
+            throw new UnexpectedIdentityException(subject);
         }
     }
 
     /** The certificate is trusted, but identifies an unexpected peer. */
     static final class UnexpectedIdentityException extends CertificateException {
-        UnexpectedIdentityException(Optional<Subject> who) {
-            super("the peer's certificate is for " + who.map(Subject::toString).orElse("an unrecognized subject"));
+        UnexpectedIdentityException(Optional<Subject> subject) {
+            super("the peer's certificate is for "
+                    + subject.map(Subject::toString).orElse("an unrecognized subject"));
         }
     }
 

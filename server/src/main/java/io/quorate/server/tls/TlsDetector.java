@@ -41,7 +41,7 @@ final class TlsDetector extends OptionalSslHandler {
                 nodeTls.rejected(context.channel().remoteAddress(), done.cause());
             }
         });
-        context.pipeline().addAfter(context.name(), "tls-fault", new HandshakeErrorFilter(handler));
+        context.pipeline().addAfter(context.name(), "tls-errors", new HandshakeErrorFilter(handler));
         return handler;
     }
 

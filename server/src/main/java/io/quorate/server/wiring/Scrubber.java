@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     static final long BYTES_PER_SECOND = 1L << 20;
-    private static final int RECORDS = 1_000;
-    private static final long SHORTEST_PAUSE_MILLIS = 10;
-    private static final long FIRST_PAUSE_MILLIS = 60_000;
-    private static final long PAUSE_MILLIS = 3_600_000;
+    private static final int BATCH_RECORDS = 1_000;
+    private static final long MIN_DELAY_MILLIS = 10;
+    private static final long INITIAL_DELAY_MILLIS = 60_000;
+    private static final long INTERVAL_MILLIS = 3_600_000;
 
     private final KeyValueStore store;
     private final Consumer<DamagedException> onDamaged;
@@ -42,16 +42,16 @@ public final class Scrubber {
         this.onDamaged = onDamaged;
         this.clock = clock;
         this.executor = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name(name + "-look").factory());
+                Thread.ofPlatform().daemon().name(name + "-scrub").factory());
     }
 
     public void start() {
-        schedule(FIRST_PAUSE_MILLIS);
+        schedule(INITIAL_DELAY_MILLIS);
     }
 
-    private void schedule(long pauseMillis) {
+    private void schedule(long delayMillis) {
         if (!executor.isShutdown()) {
-            var _ = executor.schedule(() -> schedule(tryStep()), pauseMillis, TimeUnit.MILLISECONDS);
+            var _ = executor.schedule(() -> schedule(tryStep()), delayMillis, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -61,7 +61,7 @@ public final class Scrubber {
             return step();
         } catch (RuntimeException e) {
             LOG.debug("Scrub failed; retrying later", e);
-            return PAUSE_MILLIS;
+            return INTERVAL_MILLIS;
         }
     }
 
@@ -77,15 +77,15 @@ public final class Scrubber {
         bytes.addAndGet(read);
         if (remaining.isEmpty()) {
             completedMillis = clock.now().wallMillis();
-            return PAUSE_MILLIS;
+            return INTERVAL_MILLIS;
         }
-        return Math.max(SHORTEST_PAUSE_MILLIS, read * 1_000 / BYTES_PER_SECOND);
+        return Math.max(MIN_DELAY_MILLIS, read * 1_000 / BYTES_PER_SECOND);
     }
 
     private long read(int partition) {
         List<KeyedRecord> records = List.of();
         try {
-            records = store.recordsFrom(partition, from, RECORDS);
+            records = store.recordsFrom(partition, from, BATCH_RECORDS);
         } catch (DamagedException damage) {
             onDamaged.accept(damage);
         }

@@ -87,15 +87,15 @@ public final class SecureLinks implements Certificates {
 
     /** For requests to controllers. */
     public Dialer controllers() {
-        return dialling(subject -> subject.kind() == Kind.CONTROLLER);
+        return dialer(subject -> subject.kind() == Kind.CONTROLLER);
     }
 
     /** For requests to controllers and workers. */
     public Dialer nodes() {
-        return dialling(subject -> subject.kind() != Kind.USER);
+        return dialer(subject -> subject.kind() != Kind.USER);
     }
 
-    private Dialer dialling(Predicate<Subject> expected) {
+    private Dialer dialer(Predicate<Subject> expected) {
         return nodeTls.<Dialer>map(tls -> tls.connector(expected)::open).orElse(Dialer.PLAINTEXT);
     }
 
@@ -163,8 +163,8 @@ public final class SecureLinks implements Certificates {
         @Override
         public Future<NetSocket> dial(
                 String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt) {
-            TlsConnector calls = tls.connector(new Subject(Kind.WORKER, peerId)::equals);
-            return calls.open(address.toString(), attempt).compose(this::admitted);
+            TlsConnector connector = tls.connector(new Subject(Kind.WORKER, peerId)::equals);
+            return connector.open(address.toString(), attempt).compose(this::admitted);
         }
 
         private Future<NetSocket> admitted(NetSocket socket) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the JSON format of heartbeats, their HTTP handler and the worker's client. */
 class HeartbeatHttpTest {
     private static final String JSON = "Content-Type: application/json";
-    private static final HeartbeatResponse HEARD = new HeartbeatResponse.Accepted(
+    private static final HeartbeatResponse ACCEPTED = new HeartbeatResponse.Accepted(
             FakeWorkerService.CLUSTER,
             41,
             true,
@@ -50,7 +50,7 @@ class HeartbeatHttpTest {
 
     @Test
     void anUnauthorizedSenderIsRejected() throws IOException {
-        controller.response = HEARD;
+        controller.response = ACCEPTED;
         ReceivedResponse refused =
                 sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat(HttpFixture.STRANGER)), JSON);
         assertThat(refused.status()).isEqualTo(403);
@@ -91,7 +91,7 @@ class HeartbeatHttpTest {
     /** Golden text: controllers of this release send it, and workers of the next release must read it. */
     @Test
     void theResponseFormatIsStable() {
-        String response = new String(HeartbeatJson.write(HEARD).toArray(), StandardCharsets.UTF_8);
+        String response = new String(HeartbeatJson.write(ACCEPTED).toArray(), StandardCharsets.UTF_8);
         assertThat(response)
                 .startsWith("{\"version\":1,\"answer\":\"heard\",\"cluster\":\"00000000-0000-4000-8000-000000000001\","
                         + "\"sequence\":41,\"fullReportWanted\":true,\"map\":{\"version\":9,")
@@ -119,22 +119,23 @@ class HeartbeatHttpTest {
         Heartbeat heartbeat = ClusterSamples.heartbeat("w1");
         assertThat(HeartbeatJson.readHeartbeat(HeartbeatJson.write(heartbeat))).contains(heartbeat);
         for (HeartbeatResponse response : List.of(
-                HEARD,
+                ACCEPTED,
                 new HeartbeatResponse.Accepted(
                         FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0),
                 new HeartbeatResponse.NotActive(Optional.empty()),
                 new HeartbeatResponse.NotReady("wait"),
                 new Rejected(Rejected.Kind.OTHER_SETTINGS, "no"))) {
-            assertThat(HeartbeatJson.readAnswer(HeartbeatJson.write(response))).contains(response);
+            assertThat(HeartbeatJson.readResponse(HeartbeatJson.write(response)))
+                    .contains(response);
         }
     }
 
     @Test
     void aHeartbeatReachesTheController() throws IOException {
-        controller.response = HEARD;
+        controller.response = ACCEPTED;
         ReceivedResponse response = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(response.status()).isEqualTo(200);
-        assertThat(HeartbeatJson.readAnswer(Bytes.wrap(response.body()))).contains(HEARD);
+        assertThat(HeartbeatJson.readResponse(Bytes.wrap(response.body()))).contains(ACCEPTED);
         assertThat(controller.heartbeats).containsExactly(ClusterSamples.heartbeat("w1"));
     }
 
@@ -145,7 +146,7 @@ class HeartbeatHttpTest {
         ReceivedResponse response = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(response.status()).isEqualTo(kind == Rejected.Kind.DUPLICATE_ID ? 409 : 400);
         assertThat(response.json().path("detail").stringValue()).contains("http://a:1 and http://b:2");
-        assertThat(HeartbeatJson.readAnswer(Bytes.wrap(response.body()))).contains(controller.response);
+        assertThat(HeartbeatJson.readResponse(Bytes.wrap(response.body()))).contains(controller.response);
     }
 
     @Test
@@ -206,11 +207,12 @@ class HeartbeatHttpTest {
         FakeControllerService standby = new FakeControllerService();
         standby.response = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:" + port));
         int other = fixture.controller(standby);
-        controller.response = HEARD;
+        controller.response = ACCEPTED;
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:" + other), 10_000);
         for (int i = 0; i < 3; i++) {
-            assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
+            assertThat(send(client))
+                    .isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, ACCEPTED));
         }
         assertThat(standby.heartbeats).hasSize(1);
         assertThat(controller.heartbeats).hasSize(3);
@@ -219,23 +221,23 @@ class HeartbeatHttpTest {
 
     @Test
     void theClientFailsOverToTheNextController() {
-        controller.response = HEARD;
+        controller.response = ACCEPTED;
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx,
                 Dialer.PLAINTEXT,
                 List.of("http://127.0.0.1:1", "nonsense", "http://127.0.0.1:" + port),
                 10_000);
-        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, ACCEPTED));
         HttpFixture.await(client.close());
     }
 
     @Test
     void theClientFollowsMembershipChangesAndKeepsItsSeedAddresses() {
-        controller.response = HEARD;
+        controller.response = ACCEPTED;
         HeartbeatClient client =
                 new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 10_000);
         client.updateControllers(List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"));
-        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, ACCEPTED));
         client.updateControllers(List.of("http://127.0.0.1:2"));
         assertThat(((HeartbeatClient.Reply.Unanswered) send(client)).detail())
                 .contains("http://127.0.0.1:2: ", "http://127.0.0.1:1: ");
@@ -254,7 +256,8 @@ class HeartbeatHttpTest {
         controller.response = new HeartbeatResponse.NotActive(Optional.empty());
         HeartbeatClient leaderless = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"), 5_000);
-        assertThat(((HeartbeatClient.Reply.Answered) send(leaderless)).answer()).isEqualTo(controller.response);
+        assertThat(((HeartbeatClient.Reply.Answered) send(leaderless)).response())
+                .isEqualTo(controller.response);
         HttpFixture.await(gone.close());
         HttpFixture.await(leaderless.close());
     }

@@ -77,7 +77,7 @@ final class AuthFilter {
                 return sender.get().caller();
             }
         }
-        return connection.certified(() -> certificates
+        return connection.certificateCaller(() -> certificates
                 .userAt(exchange.pipeline())
                 .map(user -> access.authenticateByCertificate(
                         user, connection.anonymous().source())));

@@ -25,7 +25,7 @@ final class ClientConnection {
     private final Queue<Runnable> waiting = new ArrayDeque<>(1);
     private Optional<Credentials> cachedCredentials = Optional.empty();
     private final Caller anonymous;
-    private @Nullable Caller certified;
+    private @Nullable Caller certificateCaller;
     private Caller caller;
     private boolean hasDeadline;
     private long phase;
@@ -49,11 +49,11 @@ final class ClientConnection {
     }
 
     /** Returns the caller identified by the connection's client certificate. */
-    Caller certified(Supplier<Optional<Caller>> user) {
-        if (certified == null) {
-            certified = user.get().orElse(anonymous);
+    Caller certificateCaller(Supplier<Optional<Caller>> user) {
+        if (certificateCaller == null) {
+            certificateCaller = user.get().orElse(anonymous);
         }
-        return certified;
+        return certificateCaller;
     }
 
     /** Returns the caller if these credentials were already verified on this connection. */

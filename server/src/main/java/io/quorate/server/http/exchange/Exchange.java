@@ -127,11 +127,12 @@ public final class Exchange {
         return target.query().isEmpty() ? otherPath : otherPath + "?" + target.query();
     }
 
-    public Query query(List<String> known) {
-        return Query.parse(target.query(), known);
+    public Query query(List<String> supported) {
+        return Query.parse(target.query(), supported);
     }
 
-    @Nullable public String header(CharSequence name) {
+    @Nullable
+    public String header(CharSequence name) {
         return request.getHeader(name);
     }
 
@@ -214,8 +215,8 @@ public final class Exchange {
     void runGuarded(Runnable step) {
         try {
             step.run();
-        } catch (ProblemException refused) {
-            reject(refused);
+        } catch (ProblemException rejection) {
+            reject(rejection);
         } catch (RuntimeException failure) {
             failed(failure);
         }

@@ -132,7 +132,7 @@ public final class HttpListener {
         connection.closeHandler(closed -> connections.remove(connection));
         if (connection instanceof HttpServerConnection netty) {
             ChannelPipeline pipeline = netty.channelHandlerContext().pipeline();
-            settings.opened().accept(pipeline);
+            settings.connectionHook().accept(pipeline);
             ProtocolVersionGuard.install(pipeline);
         }
     }

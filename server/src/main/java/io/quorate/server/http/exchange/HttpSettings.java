@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param port 0 picks a free port
  * @param allowedHosts the host names, without port, that are accepted in addition to loopback names and IP addresses
  * @param requestTimeoutMillis the timeout of a read or write
- * @param opened called for each new connection before anything is read from it
+ * @param connectionHook called for each new connection before anything is read from it
  */
 public record HttpSettings(
         String host,
@@ -24,7 +24,7 @@ public record HttpSettings(
         long requestTimeoutMillis,
         int maxValueBytes,
         Limit limits,
-        Consumer<ChannelPipeline> opened,
+        Consumer<ChannelPipeline> connectionHook,
         AccessService access,
         Certificates certificates) {
     public static final long DEFAULT_REQUEST_TIMEOUT_MILLIS = 2_000;
@@ -51,7 +51,7 @@ public record HttpSettings(
 
     public HttpSettings withAllowedHosts(Set<String> names) {
         return new HttpSettings(
-                host, port, names, requestTimeoutMillis, maxValueBytes, limits, opened, access, certificates);
+                host, port, names, requestTimeoutMillis, maxValueBytes, limits, connectionHook, access, certificates);
     }
 
     public HttpSettings withConnectionHook(Consumer<ChannelPipeline> other) {
@@ -61,21 +61,38 @@ public record HttpSettings(
 
     public HttpSettings withAccess(AccessService other, Certificates peerCertificates) {
         return new HttpSettings(
-                host, port, allowedHosts, requestTimeoutMillis, maxValueBytes, limits, opened, other, peerCertificates);
+                host,
+                port,
+                allowedHosts,
+                requestTimeoutMillis,
+                maxValueBytes,
+                limits,
+                connectionHook,
+                other,
+                peerCertificates);
     }
 
     public HttpSettings withRequestTimeoutMillis(long millis) {
-        return new HttpSettings(host, port, allowedHosts, millis, maxValueBytes, limits, opened, access, certificates);
+        return new HttpSettings(
+                host, port, allowedHosts, millis, maxValueBytes, limits, connectionHook, access, certificates);
     }
 
     public HttpSettings withMaxValueBytes(int bytes) {
         return new HttpSettings(
-                host, port, allowedHosts, requestTimeoutMillis, bytes, limits, opened, access, certificates);
+                host, port, allowedHosts, requestTimeoutMillis, bytes, limits, connectionHook, access, certificates);
     }
 
     public HttpSettings withLimits(Limit other) {
         return new HttpSettings(
-                host, port, allowedHosts, requestTimeoutMillis, maxValueBytes, other, opened, access, certificates);
+                host,
+                port,
+                allowedHosts,
+                requestTimeoutMillis,
+                maxValueBytes,
+                other,
+                connectionHook,
+                access,
+                certificates);
     }
 
     /** Sets the limit on buffered request bodies, raised if necessary to fit the largest valid body. */

@@ -35,19 +35,19 @@ public final class MapHandler {
 
     public void handle(Exchange exchange) {
         ClusterMap map = maps.get();
-        UnaryOperator<String> usable = addresses.of(exchange);
+        UnaryOperator<String> clientAddress = addresses.of(exchange);
         Optional<Bytes> key = exchange.query(PARAMETERS).bytes("key").map(RequestKeys::checked);
         if (key.isEmpty()) {
-            exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(withAddresses(map, usable))));
+            exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(withAddresses(map, clientAddress))));
         } else {
             PartitionRoute route = route(map, key.get());
-            exchange.json(200, json -> write(json, map, key.get(), route, usable));
+            exchange.json(200, json -> write(json, map, key.get(), route, clientAddress));
         }
     }
 
-    private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> usable) {
+    private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> clientAddress) {
         Map<String, WorkerAddress> workers = new HashMap<>(map.workers());
-        workers.replaceAll((_, at) -> new WorkerAddress(usable.apply(at.http()), at.peer()));
+        workers.replaceAll((_, at) -> new WorkerAddress(clientAddress.apply(at.http()), at.peer()));
         return new ClusterMap(
                 map.version(),
                 map.cluster(),
@@ -83,7 +83,7 @@ public final class MapHandler {
     }
 
     private static void write(
-            JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> usable) {
+            JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> clientAddress) {
         Optional<String> leader = route.leader().map(Member::worker);
         List<String> others = route.configuration().members().stream()
                 .map(Member::worker)
@@ -92,13 +92,13 @@ public final class MapHandler {
         ResponseJson.bytes(json, "key", key);
         json.writeNumberProperty("partition", route.partition());
         ResponseJson.orNull(
-                json, "primary", leader.flatMap(worker -> address(map, worker)).map(usable));
+                json, "primary", leader.flatMap(worker -> address(map, worker)).map(clientAddress));
         ResponseJson.strings(
                 json,
                 "replicas",
                 others.stream()
                         .flatMap(worker -> address(map, worker).stream())
-                        .map(usable)
+                        .map(clientAddress)
                         .toList());
         json.writeNumberProperty("term", route.term());
         ResponseJson.orNull(json, "primaryId", leader);

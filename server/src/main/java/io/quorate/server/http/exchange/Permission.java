@@ -12,12 +12,12 @@ public enum Permission {
     /** Only other nodes of the cluster. */
     NODE;
 
-    boolean isGrantedBy(Permissions rights) {
+    boolean isGrantedBy(Permissions permissions) {
         return switch (this) {
             case NONE, NODE -> true;
-            case AUTHENTICATED -> rights.allowsAnything();
-            case MONITOR -> rights.monitor();
-            case ADMIN -> rights.admin();
+            case AUTHENTICATED -> permissions.allowsAnything();
+            case MONITOR -> permissions.monitor();
+            case ADMIN -> permissions.admin();
         };
     }
 }

@@ -19,9 +19,9 @@ public final class Query {
 
     /**
      * @param raw the encoded query string, without the question mark
-     * @param known the parameters that the endpoint supports
+     * @param supported the parameters that the endpoint supports
      */
-    static Query parse(String raw, List<String> known) {
+    static Query parse(String raw, List<String> supported) {
         if (raw.isEmpty()) {
             return EMPTY;
         }
@@ -38,8 +38,8 @@ public final class Query {
                         + " hexadecimal digits, and special characters must be encoded.");
             }
             String text = text(name.get());
-            if (!known.contains(text)) {
-                throw ProblemException.badRequest(unknown(text, known));
+            if (!supported.contains(text)) {
+                throw ProblemException.badRequest(unknown(text, supported));
             }
             if (parameters.put(text, value.get()) != null) {
                 throw ProblemException.badRequest("Parameter " + text + " is specified more than once.");
@@ -48,11 +48,11 @@ public final class Query {
         return new Query(parameters);
     }
 
-    private static String unknown(String name, List<String> known) {
+    private static String unknown(String name, List<String> supported) {
         String shown = ProblemException.abbreviate(name);
-        return known.isEmpty()
+        return supported.isEmpty()
                 ? "Unknown parameter '" + shown + "'. This path takes no parameters."
-                : "Unknown parameter '" + shown + "'. Supported parameters: " + String.join(", ", known) + ".";
+                : "Unknown parameter '" + shown + "'. Supported parameters: " + String.join(", ", supported) + ".";
     }
 
     public Optional<Bytes> bytes(String name) {

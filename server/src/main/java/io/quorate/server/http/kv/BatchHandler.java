@@ -64,11 +64,11 @@ public final class BatchHandler {
             throw ProblemException.badRequest("The JSON body is not well-formed UTF-8. " + USAGE);
         }
         JsonNode atomic = document.path("atomic");
-        boolean known = document.isObject()
+        boolean isValid = document.isObject()
                 && MEMBERS.containsAll(document.propertyNames())
                 && document.path("items").isArray()
                 && (atomic.isMissingNode() || atomic.isBoolean());
-        if (!known) {
+        if (!isValid) {
             throw ProblemException.badRequest(USAGE);
         }
         return document;
@@ -83,8 +83,9 @@ public final class BatchHandler {
         for (JsonNode item : array) {
             try {
                 items.add(BatchOperation.of(item, settings.maxValueBytes()));
-            } catch (ProblemException refused) {
-                throw refused.withDetail("Item " + items.size() + ": " + refused.detail() + " Nothing was written.");
+            } catch (ProblemException rejection) {
+                throw rejection.withDetail(
+                        "Item " + items.size() + ": " + rejection.detail() + " Nothing was written.");
             }
         }
         return items;
@@ -148,7 +149,7 @@ public final class BatchHandler {
                         settings.requestTimeoutMillis(),
                         exchange.guarded(TooFewAcks.checked(
                                 request,
-                                few -> few.respondAtomic(exchange),
+                                tooFew -> tooFew.respondAtomic(exchange),
                                 outcome -> BatchResponse.respondAtomic(exchange, request, outcome))));
     }
 

@@ -49,7 +49,7 @@ sealed interface Idempotency {
         if (key != null && session.isPresent()) {
             throw ProblemException.badRequest("Idempotency-Key and Quorate-Session are mutually exclusive.");
         }
-        return session.map(Parser::numbered).orElseGet(() -> key == null ? NONE : Parser.keyed(key));
+        return session.map(Parser::sequenced).orElseGet(() -> key == null ? NONE : Parser.keyed(key));
     }
 
     final class Parser {
@@ -59,17 +59,17 @@ sealed interface Idempotency {
         private Parser() {}
 
         private static Idempotency keyed(String text) {
-            boolean fits = !text.isBlank()
+            boolean isValid = !text.isBlank()
                     && text.length() <= IdempotencyKey.MAX_CHARS
                     && text.chars().allMatch(character -> character >= ' ' && character <= '~');
-            if (!fits) {
+            if (!isValid) {
                 throw ProblemException.badRequest("Idempotency-Key must be 1 to " + IdempotencyKey.MAX_CHARS
                         + " printable ASCII characters, for example a UUID.");
             }
             return new Keyed(text);
         }
 
-        private static Idempotency numbered(String text) {
+        private static Idempotency sequenced(String text) {
             Matcher parts = SESSION.matcher(text.strip());
             Optional<Session> session = parts.matches() ? Session.parse(parts.group(1)) : Optional.empty();
             if (session.isEmpty()) {

@@ -58,10 +58,10 @@ public final class KvHandler {
         Bytes key = key(exchange);
         Query query = exchange.query(PUT_PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
-        ValueForms.Plan plan = ValueForms.plan(exchange, query.flag("raw"));
-        int limit = plan.form() == ValueForm.JSON ? settings.maxJsonBodyBytes() : settings.maxValueBytes();
+        ValueForms.BodyFormat bodyFormat = ValueForms.bodyFormat(exchange, query.flag("raw"));
+        int limit = bodyFormat.form() == ValueForm.JSON ? settings.maxJsonBodyBytes() : settings.maxValueBytes();
         exchange.readBody(limit, () -> ValueForms.tooLarge(settings.maxValueBytes()), body -> {
-            Value value = ValueForms.value(plan, body, settings.maxValueBytes());
+            Value value = ValueForms.value(bodyFormat, body, settings.maxValueBytes());
             Lifetime lifetime = parameters.lifetime().orElse(Lifetime.FOREVER);
             write(
                     exchange,

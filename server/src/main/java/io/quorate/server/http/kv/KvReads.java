@@ -39,7 +39,7 @@ final class KvReads {
      */
     private record Read(Exchange exchange, ReadRequest request, Condition condition, Optional<ReadTrace> explain) {
         Consumer<JsonGenerator> explanation(Served served) {
-            return json -> explain.ifPresent(how -> how.write(json, served));
+            return json -> explain.ifPresent(trace -> trace.write(json, served));
         }
     }
 
@@ -76,9 +76,9 @@ final class KvReads {
                 .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> respond(read, outcome)));
     }
 
-    private Optional<ReadTrace> trace(Bytes key, boolean wanted) {
+    private Optional<ReadTrace> trace(Bytes key, boolean requested) {
         int partitions = service.map().partitions();
-        return wanted && partitions > 0
+        return requested && partitions > 0
                 ? Optional.of(new ReadTrace(
                         service.status().worker(), new Partitioning(partitions).of(key), System.nanoTime()))
                 : Optional.empty();
@@ -113,16 +113,16 @@ final class KvReads {
     /** A response with a trace is always JSON, regardless of the value's form, and never 304. */
     private static void found(Read read, Record record, Served served) {
         Exchange exchange = read.exchange();
-        MediaTypes.Preference wanted = read.explain().isPresent()
+        MediaTypes.Preference preference = read.explain().isPresent()
                 ? MediaTypes.Preference.JSON
                 : MediaTypes.preference(exchange.header(HttpHeaders.ACCEPT));
-        ValueForm form = ValueForms.responseForm(record.value(), wanted);
+        ValueForm form = ValueForms.responseForm(record.value(), preference);
         String tag = EntityTags.of(record, form);
         version(exchange.with(HttpHeaders.ETAG, tag), record);
         if (read.explain().isEmpty() && EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), tag)) {
             exchange.empty(304);
         } else if (form == ValueForm.RAW) {
-            ValueForms.respondWithBytes(exchange, record.value(), wanted);
+            ValueForms.respondWithBytes(exchange, record.value(), preference);
         } else {
             exchange.json(200, json -> {
                 ValueForms.write(json, read.request().key(), record);

@@ -27,13 +27,13 @@ final class ReadParameters {
     }
 
     private static Consistency consistency(Query query) {
-        String wanted = query.text(CONSISTENCY).orElse("linearizable");
-        return switch (wanted) {
+        String level = query.text(CONSISTENCY).orElse("linearizable");
+        return switch (level) {
             case "linearizable" -> Consistency.LINEARIZABLE;
             case "bounded" -> Consistency.BOUNDED;
             case "local" -> Consistency.LOCAL;
             default ->
-                throw ProblemException.badRequest("Unknown consistency level '" + ProblemException.abbreviate(wanted)
+                throw ProblemException.badRequest("Unknown consistency level '" + ProblemException.abbreviate(level)
                         + "'. Supported levels: linearizable, bounded, local.");
         };
     }

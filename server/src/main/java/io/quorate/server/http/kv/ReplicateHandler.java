@@ -68,10 +68,10 @@ public final class ReplicateHandler {
         if (origin.isMissingNode()) {
             return "";
         }
-        boolean fits = origin.isString()
+        boolean isValid = origin.isString()
                 && origin.stringValue().length() <= MAX_ORIGIN_CHARS
                 && !JsonValue.hasLoneSurrogate(origin.stringValue());
-        if (!fits) {
+        if (!isValid) {
             throw ProblemException.badRequest(
                     "origin must be a string of at most " + MAX_ORIGIN_CHARS + " characters.");
         }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /** An applied write that fewer replicas acknowledged than its {@code w} parameter requested. */
-record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
+record TooFewAcks(WriteRequest request, Outcome.Applied applied, int requested) {
     /** Returns an outcome handler that checks the acknowledgements if the write specified {@code w}. */
     static Consumer<Outcome> checked(WriteRequest request, Consumer<TooFewAcks> onTooFew, Consumer<Outcome> respond) {
         return request.acks() == WriteRequest.AS_THE_CLUSTER
@@ -25,8 +25,8 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
         if (!(outcome instanceof Outcome.Applied applied)) {
             return Optional.empty();
         }
-        int wanted = Math.min(request.acks(), applied.replicas());
-        return applied.acks() < wanted ? Optional.of(new TooFewAcks(request, applied, wanted)) : Optional.empty();
+        int requested = Math.min(request.acks(), applied.replicas());
+        return applied.acks() < requested ? Optional.of(new TooFewAcks(request, applied, requested)) : Optional.empty();
     }
 
     ProblemException problem() {
@@ -34,7 +34,7 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
                 Problem.TOO_FEW_ACKS,
                 ("The write was applied, but only %d of the %d requested replicas acknowledged it in"
                                 + " time. Do not retry it.")
-                        .formatted(applied.acks(), wanted));
+                        .formatted(applied.acks(), requested));
     }
 
     /** Writes the additional problem members for a single-command write. */

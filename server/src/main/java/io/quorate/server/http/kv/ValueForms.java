@@ -18,10 +18,10 @@ public final class ValueForms {
     private ValueForms() {}
 
     /** How to interpret the body of a write. */
-    record Plan(ValueForm form, String contentType) {}
+    record BodyFormat(ValueForm form, String contentType) {}
 
     /** @param raw whether the client asked to store the body verbatim */
-    static Plan plan(Exchange exchange, boolean raw) {
+    static BodyFormat bodyFormat(Exchange exchange, boolean raw) {
         String contentType = exchange.header(HttpHeaders.CONTENT_TYPE);
         String contentEncoding = exchange.header(HttpHeaders.CONTENT_ENCODING);
         if (exchange.header(HttpHeaders.CONTENT_RANGE) != null) {
@@ -36,19 +36,19 @@ public final class ValueForms {
             if (MediaTypes.hasUnsupportedCharset(contentType)) {
                 throw ProblemException.badRequest("A JSON body must use the charset UTF-8.");
             }
-            return new Plan(ValueForm.JSON, "");
+            return new BodyFormat(ValueForm.JSON, "");
         }
         String stored = MediaTypes.stored(contentType);
         if (!Value.isStorableType(stored)) {
             throw ProblemException.badRequest(
                     "Content-Type must be at most " + Limits.MAX_CONTENT_TYPE_BYTES + " printable ASCII characters.");
         }
-        return new Plan(ValueForm.RAW, stored);
+        return new BodyFormat(ValueForm.RAW, stored);
     }
 
-    static Value value(Plan plan, Bytes body, int maxValueBytes) {
-        Bytes content = plan.form() == ValueForm.RAW ? body : JsonValue.in(body);
-        return checked(new Value(content, plan.contentType(), plan.form()), maxValueBytes);
+    static Value value(BodyFormat bodyFormat, Bytes body, int maxValueBytes) {
+        Bytes content = bodyFormat.form() == ValueForm.RAW ? body : JsonValue.in(body);
+        return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes);
     }
 
     /** Returns the value, or rejects the request if the value is too large. */
@@ -65,22 +65,22 @@ public final class ValueForms {
                 "The value exceeds the limit of " + maxValueBytes + " bytes (MAX_VALUE_BYTES).");
     }
 
-    static ValueForm responseForm(Value value, MediaTypes.Preference wanted) {
-        return switch (wanted) {
+    static ValueForm responseForm(Value value, MediaTypes.Preference preference) {
+        return switch (preference) {
             case JSON -> ValueForm.JSON;
             case BYTES -> ValueForm.RAW;
             case STORED -> value.form();
         };
     }
 
-    static void respondWithBytes(Exchange exchange, Value value, MediaTypes.Preference wanted) {
+    static void respondWithBytes(Exchange exchange, Value value, MediaTypes.Preference preference) {
         // A stored value must never execute as a page of this origin.
         exchange.with("Content-Security-Policy", "default-src 'none'; sandbox")
-                .end(200, rawType(value, wanted), value.bytes());
+                .end(200, rawType(value, preference), value.bytes());
     }
 
-    private static String rawType(Value value, MediaTypes.Preference wanted) {
-        boolean known = wanted == MediaTypes.Preference.STORED
+    private static String rawType(Value value, MediaTypes.Preference preference) {
+        boolean known = preference == MediaTypes.Preference.STORED
                 && !value.contentType().isBlank()
                 && Value.isStorableType(value.contentType());
         return known ? value.contentType() : MediaTypes.OCTET_STREAM;

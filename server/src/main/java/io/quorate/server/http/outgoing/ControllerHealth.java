@@ -19,11 +19,11 @@ public final class ControllerHealth {
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    private final NodeHttpClient upstream;
+    private final NodeHttpClient http;
     private final long timeoutMillis;
 
     public ControllerHealth(Vertx vertx, Dialer dialer, long timeoutMillis) {
-        this.upstream = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
+        this.http = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -51,7 +51,7 @@ public final class ControllerHealth {
 
     /** Queries an HTTP address; the result is empty unless a controller responds. */
     public void query(String address, Consumer<Optional<Identity>> callback) {
-        upstream.send(
+        http.send(
                 new NodeHttpClient.Request(
                         "GET", address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
                 response -> callback.accept(read(response)));
@@ -68,11 +68,11 @@ public final class ControllerHealth {
 
     /** Parses a response to {@code GET /health}; empty unless it is from a controller. */
     public static Optional<Identity> read(NodeHttpClient.Result response) {
-        if (!(response instanceof NodeHttpClient.Result.Response answered)) {
+        if (!(response instanceof NodeHttpClient.Result.Response received)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(MAPPER.readTree(answered.body().toArray()))
+            return Optional.of(MAPPER.readTree(received.body().toArray()))
                     .filter(health -> health.has("workers_count"))
                     .map(health -> new Identity(
                             health.path("id").asString(""),
@@ -97,6 +97,6 @@ public final class ControllerHealth {
     }
 
     public Future<Void> close() {
-        return upstream.close();
+        return http.close();
     }
 }

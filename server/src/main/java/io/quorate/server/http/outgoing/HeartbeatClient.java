@@ -25,7 +25,7 @@ public final class HeartbeatClient {
     /** The timeout grows by 1 ms per this many reports, because large heartbeats take longer. */
     private static final int REPORTS_PER_MILLI = 8;
 
-    private final NodeHttpClient upstream;
+    private final NodeHttpClient http;
     private final List<String> seeds;
     private final long timeoutMillis;
     private List<String> controllers;
@@ -41,7 +41,7 @@ public final class HeartbeatClient {
         this.controllers = this.seeds;
         this.current = this.controllers.getFirst();
         this.timeoutMillis = timeoutMillis;
-        this.upstream = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
+        this.http = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
     }
 
     public sealed interface Reply {
@@ -50,7 +50,7 @@ public final class HeartbeatClient {
          *
          * @param controller its address
          */
-        record Answered(String controller, HeartbeatResponse answer) implements Reply {}
+        record Answered(String controller, HeartbeatResponse response) implements Reply {}
 
         /**
          * No controller responded.
@@ -85,7 +85,7 @@ public final class HeartbeatClient {
     }
 
     public Future<Void> close() {
-        return upstream.close();
+        return http.close();
     }
 
     /** One heartbeat, sent to each controller in turn until one accepts it. */
@@ -113,7 +113,7 @@ public final class HeartbeatClient {
             }
             tried.add(controller);
             int left = Math.max(1, untried().size() + 1);
-            upstream.send(
+            http.send(
                     new NodeHttpClient.Request(
                             "POST",
                             controller,
@@ -128,11 +128,11 @@ public final class HeartbeatClient {
             switch (response) {
                 case NodeHttpClient.Result.NotSent(String detail) -> next(controller + ": " + detail);
                 case NodeHttpClient.Result.Lost(String detail) -> next(controller + ": " + detail);
-                case NodeHttpClient.Result.Response answered ->
-                    HeartbeatJson.readAnswer(answered.body())
+                case NodeHttpClient.Result.Response received ->
+                    HeartbeatJson.readResponse(received.body())
                             .ifPresentOrElse(
                                     read -> handleReply(controller, read),
-                                    () -> next(controller + ": status " + answered.status() + answered.detail()));
+                                    () -> next(controller + ": status " + received.status() + received.detail()));
             }
         }
 

@@ -27,7 +27,7 @@ public final class HeartbeatJson {
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .addMixIn(HeartbeatResponse.class, AnswerKinds.class)
+            .addMixIn(HeartbeatResponse.class, ResponseTypes.class)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
@@ -61,7 +61,7 @@ public final class HeartbeatJson {
         @JsonSubTypes.Type(value = HeartbeatResponse.NotReady.class, name = "notYet"),
         @JsonSubTypes.Type(value = HeartbeatResponse.Rejected.class, name = "refused")
     })
-    private interface AnswerKinds {}
+    private interface ResponseTypes {}
 
     public static Bytes write(Heartbeat heartbeat) {
         return versioned(MAPPER.valueToTree(heartbeat));
@@ -77,7 +77,7 @@ public final class HeartbeatJson {
     }
 
     /** Returns empty unless the body contains a valid reply of this version. */
-    public static Optional<HeartbeatResponse> readAnswer(Bytes body) {
+    public static Optional<HeartbeatResponse> readResponse(Bytes body) {
         return read(body, HeartbeatResponse.class);
     }
 

@@ -20,7 +20,7 @@ public final class ScanPositionClient {
     private final Vertx vertx;
     private final Dialer dialer;
     private final long timeoutMillis;
-    private @Nullable NodeHttpClient upstream;
+    private @Nullable NodeHttpClient http;
 
     public sealed interface Result {
         /** The encoded position; empty if the worker no longer has it. */
@@ -38,10 +38,10 @@ public final class ScanPositionClient {
 
     /** Queries the worker at the HTTP address and calls back exactly once. */
     public void fetch(String address, long cursor, Consumer<Result> callback) {
-        NodeHttpClient client = upstream;
+        NodeHttpClient client = http;
         if (client == null) {
             client = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
-            upstream = client;
+            http = client;
         }
         client.send(
                 new NodeHttpClient.Request(
@@ -52,11 +52,11 @@ public final class ScanPositionClient {
     private static Result read(NodeHttpClient.Result response) {
         return switch (response) {
             case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ -> new Result.NotReached();
-            case NodeHttpClient.Result.Response answered -> {
-                if (answered.status() == Problem.POSITION_GONE.httpStatus()) {
+            case NodeHttpClient.Result.Response received -> {
+                if (received.status() == Problem.POSITION_GONE.httpStatus()) {
                     yield new Result.Known(Optional.empty());
                 }
-                yield answered.status() == 200 ? read(answered.body()) : new Result.NotReached();
+                yield received.status() == 200 ? read(received.body()) : new Result.NotReached();
             }
         };
     }
@@ -74,7 +74,7 @@ public final class ScanPositionClient {
     }
 
     public Future<Void> close() {
-        NodeHttpClient client = upstream;
+        NodeHttpClient client = http;
         return client == null ? Future.succeededFuture() : client.close();
     }
 }

@@ -35,17 +35,17 @@ enum WatchFormat {
         return mediaType;
     }
 
-    Bytes change(ClusterWatch.Delivery given, boolean withValue) {
-        String type = switch (given.change()) {
+    Bytes change(ClusterWatch.Delivery delivery, boolean withValue) {
+        String type = switch (delivery.change()) {
             case KeyChange.Put _ -> "put";
             case KeyChange.Deleted _ -> "delete";
             case KeyChange.Expired _ -> "expire";
         };
-        return encode(type, Optional.of(given.position().text()), json -> write(json, given, withValue));
+        return encode(type, Optional.of(delivery.position().text()), json -> write(json, delivery, withValue));
     }
 
-    private static void write(JsonGenerator json, ClusterWatch.Delivery given, boolean withValue) {
-        KeyChange change = given.change();
+    private static void write(JsonGenerator json, ClusterWatch.Delivery delivery, boolean withValue) {
+        KeyChange change = delivery.change();
         ResponseJson.bytes(json, "key", change.key());
         if (change instanceof KeyChange.Put put) {
             if (withValue) {
@@ -57,7 +57,7 @@ enum WatchFormat {
             json.writeStringProperty("revision", change.revision().toString());
         }
         json.writeNumberProperty("timeMillis", change.logTimeMillis());
-        json.writeNumberProperty("partition", given.partition());
+        json.writeNumberProperty("partition", delivery.partition());
     }
 
     /**

@@ -63,7 +63,7 @@ public final class FrameDecoder {
             if (headerFilled < header.length) {
                 return NEEDS_MORE;
             }
-            bad = headerFault();
+            bad = headerError();
             if (bad.isPresent()) {
                 return bad.get();
             }
@@ -85,9 +85,9 @@ public final class FrameDecoder {
 
     private Decoded finish() {
         if (FrameCodec.checksum(header, payload) != ByteBuffer.wrap(header).getInt(FrameCodec.CHECKSUM_OFFSET)) {
-            Decoded fault = new Decoded.Bad("checksum mismatch");
-            bad = Optional.of(fault);
-            return fault;
+            Decoded error = new Decoded.Bad("checksum mismatch");
+            bad = Optional.of(error);
+            return error;
         }
         Frame frame = new Frame(kind().orElseThrow(), Bytes.wrap(payload));
         headerFilled = 0;
@@ -96,7 +96,7 @@ public final class FrameDecoder {
         return new Decoded.Complete(frame);
     }
 
-    private Optional<Decoded> headerFault() {
+    private Optional<Decoded> headerError() {
         int length = length();
         if (length < 0 || length > maxPayloadBytes) {
             return Optional.of(new Decoded.Bad("length of " + Integer.toUnsignedString(length)

@@ -24,9 +24,9 @@ final class JsonInstall {
     static final String META = ".meta";
 
     static final String KEYS = ".keys";
-    static final String REMEMBERED = ".remembered";
+    static final String IDEMPOTENCY = ".remembered";
 
-    private static final Set<String> BOOKKEEPING = Set.of(META, KEYS, REMEMBERED);
+    private static final Set<String> METADATA_FILES = Set.of(META, KEYS, IDEMPOTENCY);
 
     private final JsonLayout layout;
     private final int partition;
@@ -53,12 +53,12 @@ final class JsonInstall {
         ReplicaMeta meta = readMeta(directory.resolve(META), partition);
         for (Path file : DurableFiles.list(directory)) {
             String name = file.getFileName().toString();
-            if (!BOOKKEEPING.contains(name)) {
+            if (!METADATA_FILES.contains(name)) {
                 DurableFiles.move(file, layout.root().resolve(name));
             }
         }
         finishKeys();
-        finishRemembered();
+        finishIdempotency();
         writeMeta(layout, meta);
         DurableFiles.deleteDirectory(directory);
         DurableFiles.syncDirectory(layout.installing());
@@ -80,11 +80,11 @@ final class JsonInstall {
         }
     }
 
-    private void finishRemembered() throws IOException {
-        Path replacing = directory.resolve(REMEMBERED);
+    private void finishIdempotency() throws IOException {
+        Path replacing = directory.resolve(IDEMPOTENCY);
         if (Files.exists(replacing)) {
-            DurableFiles.move(replacing, layout.remembered().resolve(Integer.toString(partition)));
-            DurableFiles.syncDirectory(layout.remembered());
+            DurableFiles.move(replacing, layout.idempotency().resolve(Integer.toString(partition)));
+            DurableFiles.syncDirectory(layout.idempotency());
         }
     }
 

@@ -14,47 +14,47 @@ import java.util.regex.Pattern;
  * The directory layout of a JSON store, version 1.
  *
  * @param root one human-readable file for each key
- * @param bookkeeping the parent of all directories below
+ * @param metadata the parent of all directories below
  * @param replicas {@code <partition>}: the replica's meta record
  * @param journals {@code <partition>}: its {@link KeyJournal}
- * @param remembered {@code <partition>}: its {@link IdempotencyJournal}
- * @param written temporary key files awaiting their rename; emptied at startup
+ * @param idempotency {@code <partition>}: its {@link IdempotencyJournal}
+ * @param temporary temporary key files awaiting their rename; emptied at startup
  * @param staged {@code <partition>-<number>/}: incomplete incoming snapshots; emptied at startup
  * @param installing {@code <partition>/}: a committed snapshot whose files are being moved into place
  * @param views hard links for outgoing snapshots; emptied at startup
  */
 record JsonLayout(
         Path root,
-        Path bookkeeping,
+        Path metadata,
         Path replicas,
         Path journals,
-        Path remembered,
-        Path written,
+        Path idempotency,
+        Path temporary,
         Path staged,
         Path installing,
         Path views) {
     private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,4}");
 
     static JsonLayout in(Path root) {
-        Path bookkeeping = root.resolve(".quorate");
+        Path metadata = root.resolve(".quorate");
         return new JsonLayout(
                 root,
-                bookkeeping,
-                bookkeeping.resolve("replicas"),
-                bookkeeping.resolve("journals"),
-                bookkeeping.resolve("remembered"),
-                bookkeeping.resolve("written"),
-                bookkeeping.resolve("staged"),
-                bookkeeping.resolve("installing"),
-                bookkeeping.resolve("views"));
+                metadata,
+                metadata.resolve("replicas"),
+                metadata.resolve("journals"),
+                metadata.resolve("remembered"),
+                metadata.resolve("written"),
+                metadata.resolve("staged"),
+                metadata.resolve("installing"),
+                metadata.resolve("views"));
     }
 
     Path lock() {
-        return bookkeeping.resolve("store.lock");
+        return metadata.resolve("store.lock");
     }
 
     Path format() {
-        return bookkeeping.resolve("store.format");
+        return metadata.resolve("store.format");
     }
 
     Path replica(int partition) {
@@ -65,8 +65,8 @@ record JsonLayout(
         return new KeyJournal(journals, Integer.toString(partition));
     }
 
-    IdempotencyJournal rememberedJournal(int partition) {
-        return new IdempotencyJournal(remembered, Integer.toString(partition));
+    IdempotencyJournal idempotencyJournal(int partition) {
+        return new IdempotencyJournal(idempotency, Integer.toString(partition));
     }
 
     Path installing(int partition) {
@@ -86,7 +86,7 @@ record JsonLayout(
     }
 
     private List<Path> all() {
-        return List.of(root, bookkeeping, replicas, journals, remembered, written, staged, installing, views);
+        return List.of(root, metadata, replicas, journals, idempotency, temporary, staged, installing, views);
     }
 
     void create() throws IOException {
@@ -94,7 +94,7 @@ record JsonLayout(
         for (Path directory : all()) {
             Files.createDirectories(directory);
         }
-        DurableFiles.syncDirectory(bookkeeping);
+        DurableFiles.syncDirectory(metadata);
         DurableFiles.syncDirectory(root);
     }
 
@@ -105,12 +105,12 @@ record JsonLayout(
                 DurableFiles.deleteDirectory(each);
             }
         }
-        for (Path file : DurableFiles.list(written)) {
+        for (Path file : DurableFiles.list(temporary)) {
             Files.delete(file);
         }
-        for (Path directory : List.of(bookkeeping, replicas, journals, remembered)) {
+        for (Path directory : List.of(metadata, replicas, journals, idempotency)) {
             for (Path file : DurableFiles.list(directory)) {
-                if (file.toString().endsWith(DurableFiles.UNFINISHED)) {
+                if (file.toString().endsWith(DurableFiles.TEMPORARY_SUFFIX)) {
                     Files.delete(file);
                 }
             }

@@ -37,11 +37,11 @@ final class JsonReplica {
 
     private final int partition;
     private final JsonLayout layout;
-    /** Guards {@link #files}, {@link #remembered}, {@link #expiries} and renames of key files. */
-    private final ReentrantReadWriteLock names = new ReentrantReadWriteLock();
+    /** Guards {@link #files}, {@link #idempotency}, {@link #expiries} and renames of key files. */
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     private final KeyFiles files;
-    private final IdempotencyRecords remembered;
+    private final IdempotencyRecords idempotency;
     private ExpiryIndex expiries = new ExpiryIndex();
     private volatile @Nullable ReplicaMeta meta;
     private @Nullable ReplicaMeta durable;
@@ -50,7 +50,7 @@ final class JsonReplica {
         this.partition = partition;
         this.layout = layout;
         this.files = new KeyFiles(partition, layout);
-        this.remembered = new IdempotencyRecords(layout.rememberedJournal(partition));
+        this.idempotency = new IdempotencyRecords(layout.idempotencyJournal(partition));
     }
 
     /** Loads the replica from disk, and removes leftover files if it was deleted. */
@@ -59,12 +59,12 @@ final class JsonReplica {
         durable = Files.exists(file) ? JsonInstall.readMeta(file, partition) : null;
         meta = durable;
         files.load();
-        remembered.load();
+        idempotency.load();
         if (durable == null || !durable.present()) {
             deleteContent();
         }
         files.addExpiries(expiries);
-        remembered.addExpiries(expiries);
+        idempotency.addExpiries(expiries);
     }
 
     /** Empty when nothing was ever written. */
@@ -81,11 +81,12 @@ final class JsonReplica {
         if (current != null && GenerationRule.replaces(current, next)) {
             delete(next.present() ? ReplicaMeta.dropped(partition, current.generation(), next.term()) : next);
         }
-        List<StoredChange> ofKeys = clears ? withAllOthersDeleted(of(Space.KEYS, changes)) : of(Space.KEYS, changes);
-        for (int from = 0; from < ofKeys.size(); from += CHUNK) {
-            writeFiles(ofKeys.subList(from, Math.min(ofKeys.size(), from + CHUNK)));
+        List<StoredChange> keyChanges =
+                clears ? withAllOthersDeleted(of(Space.KEYS, changes)) : of(Space.KEYS, changes);
+        for (int from = 0; from < keyChanges.size(); from += CHUNK) {
+            writeFiles(keyChanges.subList(from, Math.min(keyChanges.size(), from + CHUNK)));
         }
-        writeRemembered(of(Space.IDEMPOTENCY, changes));
+        writeIdempotency(of(Space.IDEMPOTENCY, changes));
         meta = next;
         return true;
     }
@@ -110,27 +111,27 @@ final class JsonReplica {
 
     private void writeFiles(List<StoredChange> changes) throws IOException {
         files.write(changes);
-        names.writeLock().lock();
+        lock.writeLock().lock();
         try {
             for (StoredChange change : changes) {
                 files.rename(change);
                 indexExpiry(change);
             }
         } finally {
-            names.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
-    private void writeRemembered(List<StoredChange> changes) throws IOException {
-        remembered.write(changes);
-        names.writeLock().lock();
+    private void writeIdempotency(List<StoredChange> changes) throws IOException {
+        idempotency.write(changes);
+        lock.writeLock().lock();
         try {
             for (StoredChange change : changes) {
-                remembered.apply(change);
+                idempotency.apply(change);
                 indexExpiry(change);
             }
         } finally {
-            names.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
@@ -154,41 +155,41 @@ final class JsonReplica {
         durable = next;
     }
 
-    /** Installs the snapshot in directory {@code staged}, and adopts {@code expiring} as the expiry index. */
-    synchronized void install(Path staged, ReplicaMeta next, ExpiryIndex expiring) throws IOException {
+    /** Installs the snapshot in directory {@code staged}, and adopts {@code newExpiries} as the expiry index. */
+    synchronized void install(Path staged, ReplicaMeta next, ExpiryIndex newExpiries) throws IOException {
         GenerationRule.checkInstall(meta, next, partition);
-        names.writeLock().lock();
+        lock.writeLock().lock();
         try {
             durable = JsonInstall.commit(layout, staged, next).finish();
             meta = durable;
             files.load();
-            remembered.load();
-            expiries = expiring;
+            idempotency.load();
+            expiries = newExpiries;
         } finally {
-            names.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
     private void deleteContent() throws IOException {
-        names.writeLock().lock();
+        lock.writeLock().lock();
         try {
             expiries = new ExpiryIndex();
-            remembered.delete();
+            idempotency.delete();
             files.delete();
         } finally {
-            names.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
     Optional<Record> read(Space space, Bytes key) {
-        names.readLock().lock();
+        lock.readLock().lock();
         try {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
-                case IDEMPOTENCY -> Optional.ofNullable(remembered.records().get(key));
+                case IDEMPOTENCY -> Optional.ofNullable(idempotency.records().get(key));
             };
         } finally {
-            names.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
@@ -203,7 +204,7 @@ final class JsonReplica {
     List<KeyedRecord> recordsFrom(Bytes from, int limit) {
         List<KeyedRecord> records = new ArrayList<>();
         long bytes = 0;
-        names.readLock().lock();
+        lock.readLock().lock();
         try {
             for (Bytes key : files.keys().tailSet(from, true)) {
                 if (records.size() >= limit || bytes >= MAX_CHUNK_BYTES) {
@@ -215,16 +216,16 @@ final class JsonReplica {
             }
             return records;
         } finally {
-            names.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
     Expiries expired(long logTimeMillis, int limit) {
-        names.readLock().lock();
+        lock.readLock().lock();
         try {
             return expiries.expired(logTimeMillis, limit);
         } finally {
-            names.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
@@ -235,27 +236,27 @@ final class JsonReplica {
 
     long digest() {
         ContentDigest digest = new ContentDigest();
-        names.readLock().lock();
+        lock.readLock().lock();
         try {
             for (Bytes key : files.keys()) {
                 digest.add(Space.KEYS, key, RecordCodecV1.encode(readFile(key)));
             }
-            remembered
+            idempotency
                     .records()
                     .forEach((key, record) -> digest.add(Space.IDEMPOTENCY, key, RecordCodecV1.encode(record)));
         } finally {
-            names.readLock().unlock();
+            lock.readLock().unlock();
         }
         return digest.value();
     }
 
     /** Hard-links the current files into the directory, where later writes do not affect them. */
     JsonView view(Path directory) throws IOException {
-        names.readLock().lock();
+        lock.readLock().lock();
         try {
-            return JsonView.of(partition, files.keys(), remembered.records(), layout, directory);
+            return JsonView.of(partition, files.keys(), idempotency.records(), layout, directory);
         } finally {
-            names.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 }

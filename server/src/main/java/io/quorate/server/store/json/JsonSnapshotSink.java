@@ -25,9 +25,9 @@ final class JsonSnapshotSink implements SnapshotSink {
     private final int partition;
     private final Path directory;
     private final KeyJournal keyJournal;
-    private final IdempotencyJournal rememberedJournal;
+    private final IdempotencyJournal idempotencyJournal;
     private final List<Bytes> keys = new ArrayList<>();
-    private final NavigableMap<Bytes, Record> remembered = new TreeMap<>();
+    private final NavigableMap<Bytes, Record> idempotency = new TreeMap<>();
     private final ExpiryIndex expiries = new ExpiryIndex();
     private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
@@ -37,10 +37,10 @@ final class JsonSnapshotSink implements SnapshotSink {
         this.partition = partition;
         this.directory = directory;
         this.keyJournal = new KeyJournal(directory, JsonInstall.KEYS);
-        this.rememberedJournal = new IdempotencyJournal(directory, JsonInstall.REMEMBERED);
+        this.idempotencyJournal = new IdempotencyJournal(directory, JsonInstall.IDEMPOTENCY);
         Files.createDirectory(directory);
         keyJournal.create();
-        rememberedJournal.create();
+        idempotencyJournal.create();
     }
 
     @Override
@@ -58,7 +58,7 @@ final class JsonSnapshotSink implements SnapshotSink {
     private void stage(List<KeyRecord> pairs) throws IOException {
         Map<Path, Bytes> contents = new LinkedHashMap<>();
         List<Bytes> added = new ArrayList<>();
-        Map<Bytes, Optional<Record>> outcomes = new LinkedHashMap<>();
+        Map<Bytes, Optional<Record>> idempotencyPuts = new LinkedHashMap<>();
         for (KeyRecord pair : pairs) {
             Bytes key = pair.key();
             Record record = pair.record();
@@ -68,14 +68,14 @@ final class JsonSnapshotSink implements SnapshotSink {
                     contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
                     added.add(key);
                 }
-                case IDEMPOTENCY -> outcomes.put(key, Optional.of(record));
+                case IDEMPOTENCY -> idempotencyPuts.put(key, Optional.of(record));
             }
         }
         DurableFiles.writeAll(contents);
         keyJournal.append(added, List.of(), keys);
         keys.addAll(added);
-        rememberedJournal.append(outcomes, remembered);
-        outcomes.forEach((key, record) -> remembered.put(key, record.orElseThrow()));
+        idempotencyJournal.append(idempotencyPuts, idempotency);
+        idempotencyPuts.forEach((key, record) -> idempotency.put(key, record.orElseThrow()));
     }
 
     @Override

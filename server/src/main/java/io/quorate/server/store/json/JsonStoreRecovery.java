@@ -32,13 +32,13 @@ final class JsonStoreRecovery {
             throw StoreFormat.damaged(layout.root(), "the format record is missing", null);
         } else {
             DurableFiles.replace(layout.format(), StoreFormat.encode(StoreFormat.CURRENT));
-            DurableFiles.syncDirectory(layout.bookkeeping());
+            DurableFiles.syncDirectory(layout.metadata());
         }
     }
 
     /** Rejects a case-insensitive file system, on which one key would overwrite another. */
     private static void checkCaseSensitive(JsonLayout layout) throws StoreOpenException {
-        if (Files.exists(layout.bookkeeping().resolve("STORE.LOCK"))) {
+        if (Files.exists(layout.metadata().resolve("STORE.LOCK"))) {
             throw new StoreOpenException("STORAGE=json requires a case-sensitive file system, but " + layout.root()
                     + " is case-insensitive. Use a different DATA_DIR, or STORAGE=rocksdb.");
         }
@@ -49,7 +49,7 @@ final class JsonStoreRecovery {
         SortedSet<Integer> partitions =
                 new TreeSet<>(JsonLayout.numbered(layout.replicas()).keySet());
         partitions.addAll(JsonLayout.numbered(layout.journals()).keySet());
-        partitions.addAll(JsonLayout.numbered(layout.remembered()).keySet());
+        partitions.addAll(JsonLayout.numbered(layout.idempotency()).keySet());
         return partitions;
     }
 

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
  * @param root the store directory, for error messages
  */
 record JsonView(
-        int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> remembered, long sizeBytes) {
+        int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> idempotency, long sizeBytes) {
     static JsonView of(
-            int partition, Collection<Bytes> keys, Map<Bytes, Record> remembered, JsonLayout layout, Path directory)
+            int partition, Collection<Bytes> keys, Map<Bytes, Record> idempotency, JsonLayout layout, Path directory)
             throws IOException {
         Files.createDirectory(directory);
         long sizeBytes = 0;
@@ -46,7 +46,7 @@ record JsonView(
             }
         }
         List<KeyRecord> pairs = new ArrayList<>();
-        for (Map.Entry<Bytes, Record> each : remembered.entrySet()) {
+        for (Map.Entry<Bytes, Record> each : idempotency.entrySet()) {
             pairs.add(new KeyRecord(Space.IDEMPOTENCY, each.getKey(), each.getValue()));
             sizeBytes +=
                     each.getKey().length() + each.getValue().value().bytes().length();
@@ -67,7 +67,7 @@ record JsonView(
     /** Returns the records, client keys first. Closing the source deletes the view's directory. */
     SnapshotSource source(CloseGuard guard) {
         Stream<KeyRecord> inFiles = keys.stream().map(key -> pair(guard, key));
-        Stream<KeyRecord> inMemory = remembered.stream().map(pair -> checkOpen(guard, pair));
+        Stream<KeyRecord> inMemory = idempotency.stream().map(pair -> checkOpen(guard, pair));
         return new ChunkedSnapshotSource(Stream.concat(inFiles, inMemory).iterator(), sizeBytes, this::delete);
     }
 

@@ -44,7 +44,7 @@ final class KeyFiles {
         List<Bytes> removed = new ArrayList<>();
         for (StoredChange change : changes) {
             Bytes key = change.key();
-            change.record().ifPresent(record -> contents.put(written(key), JsonRecords.encode(key, record)));
+            change.record().ifPresent(record -> contents.put(temporary(key), JsonRecords.encode(key, record)));
             if (change.record().isPresent() != keys.contains(key)) {
                 (change.record().isPresent() ? added : removed).add(key);
             }
@@ -56,7 +56,7 @@ final class KeyFiles {
     /** Renames the temporary file into place, or deletes the key's file. */
     void rename(StoredChange change) throws IOException {
         if (change.record().isPresent()) {
-            DurableFiles.move(written(change.key()), file(change.key()));
+            DurableFiles.move(temporary(change.key()), file(change.key()));
             keys.add(change.key());
         } else if (keys.remove(change.key())) {
             Files.deleteIfExists(file(change.key()));
@@ -102,8 +102,8 @@ final class KeyFiles {
         }
     }
 
-    private Path written(Bytes key) {
-        return layout.written().resolve(JsonNames.of(key));
+    private Path temporary(Bytes key) {
+        return layout.temporary().resolve(JsonNames.of(key));
     }
 
     private Path file(Bytes key) {

@@ -24,7 +24,7 @@ final class LineJournal {
 
     private final Path directory;
     private final Path file;
-    private final String head;
+    private final String header;
     private int lines;
     private boolean torn;
 
@@ -34,7 +34,7 @@ final class LineJournal {
     LineJournal(Path directory, String name, String format) {
         this.directory = directory;
         this.file = directory.resolve(name);
-        this.head = format + "\n";
+        this.header = format + "\n";
     }
 
     Path file() {
@@ -53,7 +53,7 @@ final class LineJournal {
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         List<String> all = text.lines().toList();
-        boolean intact = text.startsWith(head) && text.endsWith("\n");
+        boolean intact = text.startsWith(header) && text.endsWith("\n");
         for (String each : all.subList(Math.min(1, all.size()), all.size())) {
             intact &= isIntact(each) && line.test(each.substring(CRC_DIGITS));
         }
@@ -74,7 +74,7 @@ final class LineJournal {
         if (torn || lines > 2 * (live + added.size()) + MAX_OBSOLETE_LINES) {
             rewrite(before.get());
         }
-        StringBuilder text = new StringBuilder(lines == 0 ? head : "");
+        StringBuilder text = new StringBuilder(lines == 0 ? header : "");
         added.forEach(line -> text.append(withChecksum(line)));
         boolean isNew = !Files.exists(file);
         // A partial write, as on a full disk, would also corrupt the next line.
@@ -82,17 +82,17 @@ final class LineJournal {
         DurableFiles.append(file, ascii(text));
         torn = false;
         if (isNew) {
-            syncName();
+            syncDirectory();
         }
         lines += added.size() + (lines == 0 ? 1 : 0);
     }
 
     /** Replaces the content atomically and durably. */
     void rewrite(Collection<String> all) throws IOException {
-        StringBuilder text = new StringBuilder(head);
+        StringBuilder text = new StringBuilder(header);
         all.forEach(line -> text.append(withChecksum(line)));
         DurableFiles.replace(file, ascii(text));
-        syncName();
+        syncDirectory();
         lines = all.size() + 1;
         torn = false;
     }
@@ -100,12 +100,12 @@ final class LineJournal {
     /** Deletes the file, durably. */
     void delete() throws IOException {
         if (Files.deleteIfExists(file)) {
-            syncName();
+            syncDirectory();
         }
         lines = 0;
     }
 
-    private void syncName() throws IOException {
+    private void syncDirectory() throws IOException {
         DurableFiles.syncDirectory(directory);
     }
 

@@ -119,7 +119,7 @@ final class RocksDatabase implements AutoCloseable {
 
     void write(RocksBatch batch) {
         try {
-            db.write(options.unlogged(), batch.content());
+            db.write(options.writeWithoutWal(), batch.content());
         } catch (RocksDBException e) {
             throw failed("writing", e);
         }
@@ -250,13 +250,13 @@ final class RocksDatabase implements AutoCloseable {
         if (!RocksFailure.isCorruption(cause.getStatus())) {
             return failed("reading", cause);
         }
-        options.compactions().markCorrupt();
+        options.corruptionListener().markCorrupt();
         return new DamagedException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
     }
 
     /** Whether a read or a compaction has found corrupt files. */
     boolean isDamaged() {
-        return options.compactions().foundCorruption();
+        return options.corruptionListener().foundCorruption();
     }
 
     /** RocksDB would retry a compaction of corrupt files indefinitely. */

@@ -11,14 +11,14 @@ enum RocksFamily {
     /** Client records, keyed by {@link DataKeys}. */
     DATA("data"),
     /** Idempotency records, keyed by {@link DataKeys}. */
-    REMEMBERED("remembered"),
+    IDEMPOTENCY("remembered"),
     /** The expiry index for both: {@link ExpiryKeys} with empty values. */
     EXPIRY("expiry"),
     /** Store and replica metadata, keyed by {@link MetaKeys}. */
     META("meta");
 
     /** The column families whose keys start with a partition and a key generation. */
-    static final List<RocksFamily> GENERATIONS = List.of(DATA, REMEMBERED, EXPIRY);
+    static final List<RocksFamily> GENERATIONS = List.of(DATA, IDEMPOTENCY, EXPIRY);
 
     private final String familyName;
 
@@ -29,7 +29,7 @@ enum RocksFamily {
     static RocksFamily of(Space space) {
         return switch (space) {
             case KEYS -> DATA;
-            case IDEMPOTENCY -> REMEMBERED;
+            case IDEMPOTENCY -> IDEMPOTENCY;
         };
     }
 

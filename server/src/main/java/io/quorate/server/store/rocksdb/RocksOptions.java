@@ -25,18 +25,18 @@ final class RocksOptions implements AutoCloseable {
     private static final long BLOCK_BYTES = 8L << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
     private static final int OPEN_FILES = 256;
-    private static final long TEXT_LOG_BYTES = 1L << 20;
-    private static final int TEXT_LOGS = 2;
+    private static final long INFO_LOG_BYTES = 1L << 20;
+    private static final int INFO_LOG_FILES = 2;
 
     /** Native objects, closed in reverse order of creation. */
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
 
-    private final CorruptionListener compactions = track(new CorruptionListener());
+    private final CorruptionListener corruptionListener = track(new CorruptionListener());
     private final DBOptions database;
     private final boolean damaged;
     private final BloomFilter bloom;
     private final List<ColumnFamilyDescriptor> families;
-    private final WriteOptions unlogged;
+    private final WriteOptions writeWithoutWal;
     private final FlushOptions flush;
     private final ReadOptions read;
 
@@ -48,7 +48,7 @@ final class RocksOptions implements AutoCloseable {
         families = Stream.of(RocksFamily.values())
                 .map(family -> new ColumnFamilyDescriptor(family.nameBytes(), options(memory, family)))
                 .toList();
-        unlogged = track(new WriteOptions()).setDisableWAL(true);
+        writeWithoutWal = track(new WriteOptions()).setDisableWAL(true);
         flush = track(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
         read = track(new ReadOptions());
     }
@@ -61,7 +61,7 @@ final class RocksOptions implements AutoCloseable {
                 // With paranoid checks a corrupt database fails to open or rejects writes; without them RocksDB hangs
                 // on a full disk.
                 .setParanoidChecks(!damaged)
-                .setListeners(List.of(compactions))
+                .setListeners(List.of(corruptionListener))
                 .setWriteBufferManager(memory.writeBuffers())
                 .setMaxBackgroundJobs(memory.settings().backgroundJobs())
                 .setMaxOpenFiles(OPEN_FILES)
@@ -70,14 +70,14 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsPersistPeriodSec(0)
                 .setSkipStatsUpdateOnDbOpen(true)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-                .setMaxLogFileSize(TEXT_LOG_BYTES)
-                .setKeepLogFileNum(TEXT_LOGS);
+                .setMaxLogFileSize(INFO_LOG_BYTES)
+                .setKeepLogFileNum(INFO_LOG_FILES);
     }
 
     private ColumnFamilyOptions options(RocksMemory memory, RocksFamily family) {
         return switch (family) {
             case UNUSED -> options(memory, DEFAULT_BUFFER_BYTES);
-            case DATA, REMEMBERED, EXPIRY ->
+            case DATA, IDEMPOTENCY, EXPIRY ->
                 options(memory, RECORDS_BUFFER_BYTES)
                         .setCompressionType(CompressionType.LZ4_COMPRESSION)
                         .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
@@ -99,8 +99,8 @@ final class RocksOptions implements AutoCloseable {
                 .setTableFormatConfig(table);
     }
 
-    CorruptionListener compactions() {
-        return compactions;
+    CorruptionListener corruptionListener() {
+        return corruptionListener;
     }
 
     DBOptions database() {
@@ -112,8 +112,8 @@ final class RocksOptions implements AutoCloseable {
         return families;
     }
 
-    WriteOptions unlogged() {
-        return unlogged;
+    WriteOptions writeWithoutWal() {
+        return writeWithoutWal;
     }
 
     FlushOptions flush() {

@@ -56,7 +56,7 @@ class JsonInstallTest {
                     .containsOnlyKeys(5)
                     .containsEntry(5, generation == 0 ? meta(5, 0, 1) : meta(5, 1, 9));
         }
-        for (Path left : List.of(layout.staged(), layout.installing(), layout.written())) {
+        for (Path left : List.of(layout.staged(), layout.installing(), layout.temporary())) {
             assertThat(left).isEmptyDirectory();
         }
         assertThat(Files.exists(layout.root().resolve("gone"))).isEqualTo(generation == 0);
@@ -97,8 +97,8 @@ class JsonInstallTest {
                 layout.installing(5).resolve(JsonInstall.KEYS),
                 layout.journals().resolve("5"));
         DurableFiles.move(
-                layout.installing(5).resolve(JsonInstall.REMEMBERED),
-                layout.remembered().resolve("5"));
+                layout.installing(5).resolve(JsonInstall.IDEMPOTENCY),
+                layout.idempotency().resolve("5"));
         check(layout, after, 1);
     }
 
@@ -106,7 +106,7 @@ class JsonInstallTest {
     void anInstallCommittedByAnEarlierReleaseIsCompleted() throws Exception {
         JsonLayout layout = staged("store");
         decide(layout);
-        Files.delete(layout.installing(5).resolve(JsonInstall.REMEMBERED));
+        Files.delete(layout.installing(5).resolve(JsonInstall.IDEMPOTENCY));
         check(layout, after, 1);
     }
 
