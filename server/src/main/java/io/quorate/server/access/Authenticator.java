@@ -93,7 +93,7 @@ public final class Authenticator implements AccessService {
         return isExposed(host) && access.rules().security() != Security.REQUIRED;
     }
 
-    /** Call only once the current rules are known. */
+    /** Warns once if {@link #isOpen}. Call it only after the current rules have arrived. */
     public void warnIfOpen() {
         if (isOpen() && WARNED.compareAndSet(false, true)) {
             LOG.warn(

@@ -40,8 +40,9 @@ final class SegmentAllocator {
         this.spares = new ArrayDeque<>(spares);
     }
 
-    /** Hands over the preallocated segment, or returns null if none is ready. */
-    @Nullable OpenSegment take() {
+    /** Removes and returns the preallocated segment, or returns null if none is ready. */
+    @Nullable
+    OpenSegment take() {
         return ready.getAndSet(null);
     }
 

@@ -24,7 +24,6 @@ public record PemDirectory(Path path) {
         write(CA, authority.certificate(), authority.key());
     }
 
-    /** Reads the CA. */
     public CertificateAuthority authority() throws InvalidCertificateException {
         return new CertificateAuthority(
                 PemFiles.certificates(path.resolve(CA + ".crt")).getFirst(),

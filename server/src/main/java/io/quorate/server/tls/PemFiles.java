@@ -90,7 +90,7 @@ public final class PemFiles {
         }
     }
 
-    /** Trusts the certificate authorities in a file, and no others. */
+    /** Returns a trust manager that trusts only the CAs in a file. */
     public static X509ExtendedTrustManager trustManager(Path file) throws InvalidCertificateException {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -101,7 +101,7 @@ public final class PemFiles {
         }
     }
 
-    /** Presents the certificate chain in one file with the private key in another, or in the same one. */
+    /** Returns a key manager for a certificate chain and its private key, which may be in the same file. */
     public static X509KeyManager keyManager(Path chainFile, Path keyFile) throws InvalidCertificateException {
         return keyManager(certificates(chainFile), chainFile, keyFile);
     }
@@ -113,7 +113,7 @@ public final class PemFiles {
             throw new InvalidCertificateException(keyFile + " is not the key of the certificate in " + chainFile
                     + (chain.stream().anyMatch(each -> matches(key, each))
                             ? " that comes first: put the key's certificate before those of its CAs."
-                            : ": use the two files that were made together."));
+                            : ": use the key that was generated for this certificate."));
         }
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());

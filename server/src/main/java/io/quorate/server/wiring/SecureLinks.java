@@ -85,12 +85,12 @@ public final class SecureLinks implements Certificates {
         nodeTls.ifPresent(tls -> tls.offer(pipeline, REDIS_REJECTION));
     }
 
-    /** For requests to controllers. */
+    /** Returns the dialer for requests to controllers. */
     public Dialer controllers() {
         return dialer(subject -> subject.kind() == Kind.CONTROLLER);
     }
 
-    /** For requests to controllers and workers. */
+    /** Returns the dialer for requests to controllers and workers. */
     public Dialer nodes() {
         return dialer(subject -> subject.kind() != Kind.USER);
     }
@@ -99,12 +99,12 @@ public final class SecureLinks implements Certificates {
         return nodeTls.<Dialer>map(tls -> tls.connector(expected)::open).orElse(Dialer.PLAINTEXT);
     }
 
-    /** For incoming and outgoing peer links. */
+    /** Returns the mTLS policy of incoming and outgoing peer links. */
     public PeerTls peers() {
         return nodeTls.<PeerTls>map(Peers::new).orElse(PeerTls.NONE);
     }
 
-    /** For Raft traffic between controllers. */
+    /** Returns the mTLS policy of Raft traffic between controllers. */
     public GroupTls group() {
         return nodeTls.<GroupTls>map(Group::new).orElse(GroupTls.NONE);
     }

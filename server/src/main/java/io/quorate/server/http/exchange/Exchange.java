@@ -319,7 +319,7 @@ public final class Exchange {
         return method() + " " + path() + auditDetail;
     }
 
-    /** Runs a check between the arrival of the body and its use. */
+    /** Registers a check that runs after the body has arrived and before it is used. */
     void onBody(Runnable check) {
         bodyArrived = check;
     }

@@ -24,7 +24,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a JSON store. Its key set and meta are in memory, and its records are in files.
+ * One replica of a JSON store. Its key set and metadata ({@link ReplicaMeta}, "meta") are in memory, and its records are in files.
  *
  * <p>Thread-safe. Writes are serialized; readers block only while files are renamed.
  */
@@ -67,7 +67,7 @@ final class JsonReplica {
         idempotency.addExpiries(expiries);
     }
 
-    /** Empty when nothing was ever written. */
+    /** Returns empty if nothing was ever written. */
     Optional<ReplicaMeta> meta() {
         return Optional.ofNullable(meta);
     }

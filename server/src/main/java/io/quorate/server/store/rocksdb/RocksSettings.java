@@ -8,7 +8,7 @@ package io.quorate.server.store.rocksdb;
  * @param backgroundJobs the concurrent flushes and compactions of one store, at least 2
  */
 public record RocksSettings(long cacheBytes, long writeBufferBytes, int backgroundJobs) {
-    /** The settings of a worker with enough memory. */
+    /** The settings at the maximum memory budget of a store. */
     public static final RocksSettings DEFAULT = within(96L << 20);
 
     /** Returns settings for a memory budget, of which memtables may use two thirds. */
