@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of one process. The precedence is flag, environment variable, file, default. The typed
@@ -65,7 +66,7 @@ public final class Settings {
                 .or(() -> given(file.values().get(setting), "from " + file.name()));
     }
 
-    private static Optional<Given> given(@org.jspecify.annotations.Nullable String value, String source) {
+    private static Optional<Given> given(@Nullable String value, String source) {
         return Optional.ofNullable(value)
                 .map(String::strip)
                 .filter(text -> !text.isEmpty())

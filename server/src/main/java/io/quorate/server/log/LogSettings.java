@@ -56,14 +56,6 @@ public record LogSettings(
         return new LogSettings(16 << 20, 1 << 20, SharedLog.MAX_RECORD_BYTES, 16 << 20, 2, DirectWrites.WHEN_POSSIBLE);
     }
 
-    public LogSettings withSegmentBytes(int bytes) {
-        return new LogSettings(bytes, blockBytes, maxRecordBytes, maxPendingBytes, spareSegments, directWrites);
-    }
-
-    public LogSettings withDirectWrites(DirectWrites writes) {
-        return new LogSettings(segmentBytes, blockBytes, maxRecordBytes, maxPendingBytes, spareSegments, writes);
-    }
-
     long pendingLimitBytes() {
         return (long) PENDING_LIMIT_FACTOR * maxPendingBytes;
     }

@@ -10,7 +10,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.server.http.exchange.HttpSettings;
-import io.quorate.server.http.exchange.RequestMeter;
 import io.quorate.server.http.worker.WorkerHttp;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -248,7 +247,7 @@ class WireTest {
                 worker,
                 HttpFixture.settings(),
                 () -> "",
-                RequestMeter.NONE,
+                (_, _, _, _) -> {},
                 _ -> java.util.Optional.empty());
         int port = HttpFixture.await(http.start());
         try (RawConnection connection = new RawConnection(port)) {

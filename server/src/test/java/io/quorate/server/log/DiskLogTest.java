@@ -41,7 +41,7 @@ class DiskLogTest {
     @ParameterizedTest
     @EnumSource
     void recordsSurviveRestartsOnARealDisk(DirectWrites writes) throws IOException {
-        LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20).withDirectWrites(writes);
+        LogSettings settings = LogHarness.realistic(writes);
         for (int restart = 0; restart < 3; restart++) {
             SharedLog log = open(settings, restart * 3_000L);
             for (int i = 1; i <= 3_000; i++) {
@@ -60,7 +60,7 @@ class DiskLogTest {
     @ParameterizedTest
     @EnumSource
     void maximumSizeRecordsAreWrittenAndReleasedSegmentsAreRecycled(DirectWrites writes) throws IOException {
-        LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20).withDirectWrites(writes);
+        LogSettings settings = LogHarness.realistic(writes);
         SharedLog log = open(settings, 0);
         for (long sequence = 1; sequence <= 12; sequence++) {
             log.append(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES));
@@ -82,12 +82,11 @@ class DiskLogTest {
     @ParameterizedTest
     @EnumSource
     void aLogWrittenInOneIoModeIsReadableInBoth(DirectWrites writes) throws IOException {
-        LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20);
-        SharedLog log = open(settings.withDirectWrites(writes), 0);
+        SharedLog log = open(LogHarness.realistic(writes), 0);
         log.append(Bytes.utf8("a"));
         log.close();
         for (DirectWrites other : DirectWrites.values()) {
-            open(settings.withDirectWrites(other), 1).close();
+            open(LogHarness.realistic(other), 1).close();
             assertThat(read.values()).containsExactly(Bytes.utf8("a"));
         }
     }

@@ -3,6 +3,7 @@ package io.quorate.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.log.disk.DirectWrites;
 import io.quorate.server.log.disk.LogFiles;
 import io.quorate.server.log.disk.MemoryLogFiles;
 import io.quorate.server.log.disk.SegmentFile;
@@ -32,7 +33,7 @@ class GroupCommitTest {
                 throw new AssertionError(cause);
             }
         };
-        LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20);
+        LogSettings settings = LogHarness.realistic(DirectWrites.WHEN_POSSIBLE);
         RecoveredLog recovered =
                 new LogOpener(files, settings, listener, () -> 1).open((sequence, record) -> {}, SharedLog::start);
         SharedLog log = ((RecoveredLog.Clean) recovered).log();

@@ -40,6 +40,21 @@ public final class LogHarness implements LogListener {
         this.identity = identity;
     }
 
+    /** Returns the standard settings with 8 MiB segments. */
+    static LogSettings realistic(DirectWrites writes) {
+        return with(LogSettings.standard(), 8 << 20, writes);
+    }
+
+    static LogSettings with(LogSettings base, int segmentBytes, DirectWrites writes) {
+        return new LogSettings(
+                segmentBytes,
+                base.blockBytes(),
+                base.maxRecordBytes(),
+                base.maxPendingBytes(),
+                base.spareSegments(),
+                writes);
+    }
+
     /** Opens the log and replaces the captured records. */
     RecoveredLog open() throws IOException {
         read.clear();

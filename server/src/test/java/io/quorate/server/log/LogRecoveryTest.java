@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.log.disk.DirectWrites;
 import io.quorate.server.log.disk.FaultyLogFiles;
 import io.quorate.server.log.disk.PowerLoss;
 import io.quorate.server.log.disk.Tear;
@@ -146,7 +147,8 @@ class LogRecoveryTest {
         for (int i = 1; i <= 30; i++) {
             harness.write(LogHarness.record(i, 5_000));
         }
-        LogHarness larger = new LogHarness(files, LogHarness.SMALL.withSegmentBytes(64 << 10));
+        LogHarness larger =
+                new LogHarness(files, LogHarness.with(LogHarness.SMALL, 64 << 10, DirectWrites.WHEN_POSSIBLE));
         larger.openClean();
         larger.log().release(25);
         for (int i = 31; i <= 60; i++) {

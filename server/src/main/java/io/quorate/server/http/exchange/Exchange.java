@@ -248,10 +248,6 @@ public final class Exchange {
         end(status, MediaTypes.JSON, body);
     }
 
-    void text(int status, String contentType, String body) {
-        end(status, contentType, Bytes.utf8(body));
-    }
-
     /** Responds without a body. */
     public void empty(int status) {
         if (reportStatus(status)) {

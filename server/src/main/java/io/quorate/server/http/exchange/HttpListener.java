@@ -19,6 +19,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.impl.HttpServerConnection;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.function.Consumer;
@@ -81,7 +82,7 @@ public final class HttpListener {
                             TIMEOUT_CHECK_MILLIS,
                             timer -> checkTimeouts()))
                     .map(HttpServer::actualPort)
-                    .recover(cause -> Future.failedFuture(new java.io.IOException(cannotListen(cause), cause)))
+                    .recover(cause -> Future.failedFuture(new IOException(cannotListen(cause), cause)))
                     .onComplete(bound);
         });
         return bound.future();

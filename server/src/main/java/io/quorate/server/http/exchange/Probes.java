@@ -1,5 +1,6 @@
 package io.quorate.server.http.exchange;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,6 @@ public final class Probes {
     }
 
     public void metrics(Exchange exchange) {
-        exchange.text(200, PROMETHEUS, scrape.get());
+        exchange.end(200, PROMETHEUS, Bytes.utf8(scrape.get()));
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.server.http.exchange;
 /** Records HTTP request metrics. Called on the event loop, so it must not block. */
 @FunctionalInterface
 public interface RequestMeter {
-    RequestMeter NONE = (route, method, status, nanos) -> {};
 
     /**
      * @param route the endpoint, for example {@code /kv}; never a key

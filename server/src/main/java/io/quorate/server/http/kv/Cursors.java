@@ -20,7 +20,7 @@ final class Cursors {
         byte[] cursor = new byte[1 + next.length()];
         cursor[0] = VERSION;
         next.copyTo(cursor, 1);
-        return text(Bytes.wrap(cursor));
+        return encode(Bytes.wrap(cursor));
     }
 
     /** Returns the inclusive lower bound of the requested page; empty for the first page. */
@@ -30,17 +30,13 @@ final class Cursors {
                 .orElse(Bytes.EMPTY);
     }
 
-    /** Encodes a {@code /keys} cursor: the last key of the page. */
-    static String ofLast(Bytes last) {
-        return text(last);
-    }
-
     /** Returns the last key of the previous page; empty for the first page. */
     static Optional<Bytes> last(Query query) {
         return read(query, cursor -> cursor.length() <= Limits.MAX_KEY_BYTES);
     }
 
-    private static String text(Bytes cursor) {
+    /** Encodes a cursor. That of {@code /keys} is simply the last key of the page. */
+    static String encode(Bytes cursor) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(cursor.toArray());
     }
 

@@ -58,7 +58,7 @@ public final class KeyPages {
     }
 
     public static String cursorOf(Bytes last) {
-        return Cursors.ofLast(last);
+        return Cursors.encode(last);
     }
 
     private static void write(JsonGenerator json, Bytes key) {

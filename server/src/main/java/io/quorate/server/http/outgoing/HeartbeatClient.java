@@ -1,5 +1,6 @@
 package io.quorate.server.http.outgoing;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.server.http.exchange.MediaTypes;
@@ -90,7 +91,7 @@ public final class HeartbeatClient {
 
     /** One heartbeat, sent to each controller in turn until one accepts it. */
     private final class Round {
-        private final io.quorate.api.Bytes body;
+        private final Bytes body;
         private final Consumer<Reply> callback;
         private final long deadlineNanos;
         private final List<String> tried = new ArrayList<>();
@@ -112,7 +113,7 @@ public final class HeartbeatClient {
                 return;
             }
             tried.add(controller);
-            int left = Math.max(1, untried().size() + 1);
+            int left = untried().size() + 1;
             http.send(
                     new NodeHttpClient.Request(
                             "POST",
@@ -164,7 +165,7 @@ public final class HeartbeatClient {
 
         /** Ends the round and rotates the starting controller for the next heartbeat. */
         private void fail() {
-            int at = controllers.indexOf(tried.isEmpty() ? current : tried.getFirst());
+            int at = controllers.indexOf(tried.getFirst());
             current = controllers.get((at + 1) % controllers.size());
             finish(notActive.orElseGet(() -> new Reply.Unanswered(String.join("; ", failures))));
         }

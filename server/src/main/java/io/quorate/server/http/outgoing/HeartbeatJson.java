@@ -73,7 +73,7 @@ public final class HeartbeatJson {
     }
 
     public static Bytes write(HeartbeatResponse response) {
-        return versioned(tree(response));
+        return versioned(MAPPER.valueToTree(response));
     }
 
     /** Returns empty unless the body contains a valid reply of this version. */
@@ -88,16 +88,12 @@ public final class HeartbeatJson {
      */
     public static void writeMembers(HeartbeatResponse response, JsonGenerator json, List<String> present) {
         json.writeNumberProperty("version", VERSION);
-        tree(response).properties().stream()
+        MAPPER.valueToTree(response).properties().stream()
                 .filter(member -> !present.contains(member.getKey()))
                 .forEach(member -> {
                     json.writeName(member.getKey());
                     json.writeRawValue(member.getValue().toString());
                 });
-    }
-
-    private static ObjectNode tree(HeartbeatResponse response) {
-        return MAPPER.valueToTree(response);
     }
 
     private static Bytes versioned(JsonNode tree) {

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import tools.jackson.core.JsonGenerator;
 
 /** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
 public final class WorkerHttp {
@@ -194,7 +195,7 @@ public final class WorkerHttp {
         service.pull(exchange.guarded(report -> exchange.json(200, json -> write(json, report))));
     }
 
-    private static void write(tools.jackson.core.JsonGenerator json, PullReport report) {
+    private static void write(JsonGenerator json, PullReport report) {
         json.writeNumberProperty("partitions", report.partitions());
         json.writeNumberProperty("behind", report.behind());
         json.writeNumberProperty("repaired", report.repaired());

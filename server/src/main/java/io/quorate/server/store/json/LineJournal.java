@@ -82,7 +82,7 @@ final class LineJournal {
         DurableFiles.append(file, ascii(text));
         torn = false;
         if (isNew) {
-            syncDirectory();
+            DurableFiles.syncDirectory(directory);
         }
         lines += added.size() + (lines == 0 ? 1 : 0);
     }
@@ -92,7 +92,7 @@ final class LineJournal {
         StringBuilder text = new StringBuilder(header);
         all.forEach(line -> text.append(withChecksum(line)));
         DurableFiles.replace(file, ascii(text));
-        syncDirectory();
+        DurableFiles.syncDirectory(directory);
         lines = all.size() + 1;
         torn = false;
     }
@@ -100,13 +100,9 @@ final class LineJournal {
     /** Deletes the file, durably. */
     void delete() throws IOException {
         if (Files.deleteIfExists(file)) {
-            syncDirectory();
+            DurableFiles.syncDirectory(directory);
         }
         lines = 0;
-    }
-
-    private void syncDirectory() throws IOException {
-        DurableFiles.syncDirectory(directory);
     }
 
     private static boolean isIntact(String line) {

@@ -64,10 +64,6 @@ final class RocksDatabase implements AutoCloseable {
         this.guard = new CloseGuard("the store in " + directory);
     }
 
-    static RocksDatabase open(Path directory, RocksMemory memory) throws StoreOpenException {
-        return open(directory, memory, false);
-    }
-
     /** @param damaged whether files are known to be corrupt; disables compactions and paranoid checks */
     static RocksDatabase open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
         RocksOptions options = new RocksOptions(memory, damaged);

@@ -90,7 +90,7 @@ class DatabaseStoreTest {
         StoreSamples.copy(directory.resolve("store"), directory.resolve(copy));
         DatabaseStore.open(directory.resolve(copy), memory).close();
         int count = 0;
-        RocksDatabase database = RocksDatabase.open(directory.resolve(copy), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve(copy), memory, false);
         try (var _ = database.enter()) {
             for (RocksFamily family : RocksFamily.GENERATIONS) {
                 count += keys(database, family);
@@ -199,7 +199,7 @@ class DatabaseStoreTest {
     void aCorruptRecordFailsReadsAndSnapshots() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         store.close();
-        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory, false);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.put(RocksFamily.DATA, DataKeys.of(5, 1, key("a")), new byte[] {1, 2, 3});
@@ -232,7 +232,7 @@ class DatabaseStoreTest {
     @Test
     void aNewerFormatIsRejected() throws Exception {
         store.close();
-        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory, false);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.putFormat(3);
@@ -271,7 +271,7 @@ class DatabaseStoreTest {
     @Test
     void aCorruptReplicaMetaRecordIsRejected() throws Exception {
         store.close();
-        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory, false);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.put(RocksFamily.META, MetaKeys.replica(5), new byte[] {1, 2, 3});

@@ -63,7 +63,7 @@ class RocksExpiryTest {
     private int entries() throws Exception {
         store.close();
         int count = 0;
-        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory, false);
         try (var _ = database.enter();
                 RocksCursor cursor =
                         database.cursor(RocksFamily.EXPIRY, DataKeys.begin(5, 0), DataKeys.end(5, 100), null)) {
@@ -140,7 +140,7 @@ class RocksExpiryTest {
         store.write(meta(2), List.of(put("a", expiring(1, "v", 100)), put("b", expiring(1, "v", 100))));
         store.sync();
         store.close();
-        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory, false);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.put(RocksFamily.DATA, DataKeys.of(5, 1, key("a")), new byte[] {1, 2, 3});
