@@ -4,9 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.MalformedException;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
-/** The trailing CRC32C of the stores' metadata records. */
+/** The stores' checksums: the trailing CRC32C of their metadata records, and SHA-256. */
 public final class Checksum {
     private static final int SIZE_BYTES = Integer.BYTES;
 
@@ -30,5 +32,13 @@ public final class Checksum {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return (int) crc.getValue();
+    }
+
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
     }
 }

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The digest of a replica's content: the first 64 bits of SHA-256 over all key-record pairs in order, with a four-byte
@@ -15,17 +14,9 @@ import java.security.NoSuchAlgorithmException;
  * so this definition must never change.
  */
 public final class ContentDigest {
-    private final MessageDigest sha256;
+    private final MessageDigest sha256 = Checksum.sha256();
     private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
     private Space current = Space.KEYS;
-
-    public ContentDigest() {
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
 
     /** Pairs must be added in ascending order of space and key. */
     public void add(Space space, Bytes key, Bytes encodedRecord) {

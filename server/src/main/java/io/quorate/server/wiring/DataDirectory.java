@@ -3,10 +3,7 @@ package io.quorate.server.wiring;
 import io.quorate.server.files.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * A node's data directory, locked by one process at a time.
@@ -25,12 +22,10 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path root;
     private final FileChannel lockFile;
-    private final FileLock lock;
 
-    private DataDirectory(Path root, FileChannel lockFile, FileLock lock) {
+    private DataDirectory(Path root, FileChannel lockFile) {
         this.root = root;
         this.lockFile = lockFile;
-        this.lock = lock;
     }
 
     /** Creates the directory if necessary and locks it. Fails if this or another process holds the lock. */
@@ -39,27 +34,13 @@ public final class DataDirectory implements AutoCloseable {
         try {
             Directories.createPrivate(root);
             Directories.ensurePrivate(internal);
-            FileChannel channel =
-                    FileChannel.open(internal.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = lockOf(channel);
-            if (lock == null) {
-                channel.close();
-                throw inUse(root);
-            }
-            return new DataDirectory(root, channel, lock);
+            return new DataDirectory(
+                    root, Directories.tryLock(internal.resolve("LOCK")).orElseThrow(() -> inUse(root)));
         } catch (IOException e) {
             throw new StartupException(
                     "Cannot use the data directory " + root + " (" + e
                             + "). Choose another with --data-dir or DATA_DIR.",
                     e);
-        }
-    }
-
-    private static @org.jspecify.annotations.Nullable FileLock lockOf(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException heldByThisProcess) {
-            return null;
         }
     }
 
@@ -81,7 +62,6 @@ public final class DataDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.release();
         lockFile.close();
     }
 }

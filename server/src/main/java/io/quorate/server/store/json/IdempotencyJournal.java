@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Version 1 of the journal of a partition's idempotency records: a {@link LineJournal}. Not thread-safe.
@@ -24,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * Base64.
  */
 final class IdempotencyJournal {
-    private static final Logger LOG = LoggerFactory.getLogger(IdempotencyJournal.class);
     private static final String FORMAT = "quorate-remembered 1";
 
     private final LineJournal journal;
@@ -41,13 +38,7 @@ final class IdempotencyJournal {
     /** Replays the journal. Corrupt lines, such as a line torn by a crash, are dropped. */
     NavigableMap<Bytes, Record> read() throws IOException {
         NavigableMap<Bytes, Record> records = new TreeMap<>();
-        if (!journal.read(line -> apply(line, records))) {
-            LOG.warn(
-                    "Dropped corrupt lines from {}. If idempotency keys are missing, use /pull to repair"
-                            + " the replica.",
-                    journal.file());
-            journal.rewrite(lines(records));
-        }
+        journal.read(line -> apply(line, records), () -> lines(records), "idempotency keys");
         return records;
     }
 

@@ -1,11 +1,9 @@
 package io.quorate.server.store.json;
 
 import io.quorate.api.Bytes;
-import java.io.ByteArrayOutputStream;
+import io.quorate.server.store.Checksum;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Set;
 
@@ -25,7 +23,7 @@ final class JsonNames {
     static String of(Bytes key) {
         String encoded = encode(key);
         return encoded.length() > MAX_NAME_BYTES || encoded.startsWith(".") || RESERVED.contains(encoded)
-                ? HASHED + sha256(key)
+                ? HASHED + HexFormat.of().formatHex(Checksum.sha256().digest(key.toArray()))
                 : encoded;
     }
 
@@ -49,17 +47,7 @@ final class JsonNames {
 
     /** The inverse of {@link #encode}; throws {@link IllegalArgumentException} for any other input. */
     static Bytes decode(String encoded) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(encoded.length());
-        for (int i = 0; i < encoded.length(); i++) {
-            char each = encoded.charAt(i);
-            if (each == '%' && i + 2 < encoded.length()) {
-                bytes.write(HexFormat.fromHexDigits(encoded, i + 1, i + 3));
-                i += 2;
-            } else {
-                bytes.write(each);
-            }
-        }
-        Bytes key = Bytes.wrap(bytes.toByteArray());
+        Bytes key = decodeForeign(encoded);
         if (key.isEmpty() || !encode(key).equals(encoded)) {
             throw new IllegalArgumentException("invalid encoded key: " + encoded);
         }
@@ -92,15 +80,5 @@ final class JsonNames {
                 || (each >= 'A' && each <= 'Z')
                 || (each >= '0' && each <= '9')
                 || UNRESERVED.indexOf(each) >= 0;
-    }
-
-    private static String sha256(Bytes key) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(key.asBuffer());
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
+import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.ContentDigest;
 import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.SpaceKey;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
@@ -111,27 +113,21 @@ final class JsonReplica {
 
     private void writeFiles(List<StoredChange> changes) throws IOException {
         files.write(changes);
-        lock.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             for (StoredChange change : changes) {
                 files.rename(change);
                 indexExpiry(change);
             }
-        } finally {
-            lock.writeLock().unlock();
         }
     }
 
     private void writeIdempotency(List<StoredChange> changes) throws IOException {
         idempotency.write(changes);
-        lock.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             for (StoredChange change : changes) {
                 idempotency.apply(change);
                 indexExpiry(change);
             }
-        } finally {
-            lock.writeLock().unlock();
         }
     }
 
@@ -158,38 +154,29 @@ final class JsonReplica {
     /** Installs the snapshot in directory {@code staged}, and adopts {@code newExpiries} as the expiry index. */
     synchronized void install(Path staged, ReplicaMeta next, ExpiryIndex newExpiries) throws IOException {
         GenerationRule.checkInstall(meta, next, partition);
-        lock.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             durable = JsonInstall.commit(layout, staged, next).finish();
             meta = durable;
             files.load();
             idempotency.load();
             expiries = newExpiries;
-        } finally {
-            lock.writeLock().unlock();
         }
     }
 
     private void deleteContent() throws IOException {
-        lock.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             expiries = new ExpiryIndex();
             idempotency.delete();
             files.delete();
-        } finally {
-            lock.writeLock().unlock();
         }
     }
 
     Optional<Record> read(Space space, Bytes key) {
-        lock.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
                 case IDEMPOTENCY -> Optional.ofNullable(idempotency.records().get(key));
             };
-        } finally {
-            lock.readLock().unlock();
         }
     }
 
@@ -204,8 +191,7 @@ final class JsonReplica {
     List<KeyedRecord> recordsFrom(Bytes from, int limit) {
         List<KeyedRecord> records = new ArrayList<>();
         long bytes = 0;
-        lock.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             for (Bytes key : files.keys().tailSet(from, true)) {
                 if (records.size() >= limit || bytes >= MAX_CHUNK_BYTES) {
                     break;
@@ -215,17 +201,12 @@ final class JsonReplica {
                 bytes += record.value().bytes().length();
             }
             return records;
-        } finally {
-            lock.readLock().unlock();
         }
     }
 
     Expiries expired(long logTimeMillis, int limit) {
-        lock.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             return expiries.expired(logTimeMillis, limit);
-        } finally {
-            lock.readLock().unlock();
         }
     }
 
@@ -236,27 +217,26 @@ final class JsonReplica {
 
     long digest() {
         ContentDigest digest = new ContentDigest();
-        lock.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             for (Bytes key : files.keys()) {
                 digest.add(Space.KEYS, key, RecordCodecV1.encode(readFile(key)));
             }
             idempotency
                     .records()
                     .forEach((key, record) -> digest.add(Space.IDEMPOTENCY, key, RecordCodecV1.encode(record)));
-        } finally {
-            lock.readLock().unlock();
         }
         return digest.value();
     }
 
     /** Hard-links the current files into the directory, where later writes do not affect them. */
     JsonView view(Path directory) throws IOException {
-        lock.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             return JsonView.of(partition, files.keys(), idempotency.records(), layout, directory);
-        } finally {
-            lock.readLock().unlock();
         }
+    }
+
+    private static CloseGuard.Permit acquire(Lock lock) {
+        lock.lock();
+        return lock::unlock;
     }
 }

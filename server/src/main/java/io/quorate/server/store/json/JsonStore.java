@@ -12,11 +12,13 @@ import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.CloseGuard;
+import io.quorate.server.store.Closing;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +41,15 @@ public final class JsonStore implements KeyValueStore {
     }
 
     private final JsonLayout layout;
-    private final JsonDirectoryLock lock;
+    private final FileChannel lockFile;
     private final CloseGuard guard;
     private final Map<Integer, JsonReplica> replicas = new ConcurrentHashMap<>();
     private final AtomicInteger lastDirectory = new AtomicInteger();
     private final Object syncing = new Object();
 
-    private JsonStore(JsonLayout layout, JsonDirectoryLock lock) {
+    private JsonStore(JsonLayout layout, FileChannel lockFile) {
         this.layout = layout;
-        this.lock = lock;
+        this.lockFile = lockFile;
         this.guard = new CloseGuard("the store in " + layout.root());
     }
 
@@ -58,8 +60,7 @@ public final class JsonStore implements KeyValueStore {
      */
     public static JsonStore open(Path root) throws StoreOpenException {
         JsonLayout layout = JsonLayout.in(root);
-        JsonDirectoryLock lock = JsonDirectoryLock.acquire(layout);
-        JsonStore store = new JsonStore(layout, lock);
+        JsonStore store = new JsonStore(layout, JsonStoreRecovery.lock(layout));
         try {
             JsonStoreRecovery.prepare(layout);
             for (int partition : JsonStoreRecovery.partitions(layout)) {
@@ -162,14 +163,15 @@ public final class JsonStore implements KeyValueStore {
                 return meta;
             });
         } catch (UncheckedIOException | MalformedException e) {
-            guard.close("a snapshot install was interrupted; a restart will complete it", lock::release);
+            guard.close(
+                    "a snapshot install was interrupted; a restart will complete it", () -> Closing.quietly(lockFile));
             throw e;
         }
     }
 
     @Override
     public void close() {
-        guard.close(lock::release);
+        guard.close(() -> Closing.quietly(lockFile));
     }
 
     /** Runs the call under the close guard, and adds context to an I/O error. */

@@ -8,8 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Version 1 of the journal of a partition's key set: a {@link LineJournal} in which each line is {@code +} or {@code -}
@@ -18,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * <p>It lets the store detect deleted key files and ignore unrelated files. Not thread-safe.
  */
 final class KeyJournal {
-    private static final Logger LOG = LoggerFactory.getLogger(KeyJournal.class);
     private static final String FORMAT = "quorate-keys 1";
 
     private final LineJournal journal;
@@ -35,12 +32,7 @@ final class KeyJournal {
     /** Replays the journal. Corrupt lines, such as a line torn by a crash, are dropped. */
     NavigableSet<Bytes> read() throws IOException {
         NavigableSet<Bytes> keys = new TreeSet<>();
-        if (!journal.read(line -> apply(line, keys))) {
-            LOG.warn(
-                    "Dropped corrupt lines from {}. If keys are missing, use /pull to repair the replica.",
-                    journal.file());
-            journal.rewrite(lines('+', keys));
-        }
+        journal.read(line -> apply(line, keys), () -> lines('+', keys), "keys");
         return keys;
     }
 

@@ -12,12 +12,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An append-only ASCII journal. The first line names the format; every other line starts with the CRC32C (8 hex digits)
  * of the rest of the line. Not thread-safe.
  */
 final class LineJournal {
+    private static final Logger LOG = LoggerFactory.getLogger(LineJournal.class);
     private static final int CRC_DIGITS = 8;
     private static final int MAX_OBSOLETE_LINES = 1_000;
     private static final HexFormat HEX = HexFormat.of();
@@ -37,19 +40,16 @@ final class LineJournal {
         this.header = format + "\n";
     }
 
-    Path file() {
-        return file;
-    }
-
     /**
-     * Replays the lines in order.
+     * Replays the lines in order. If any is corrupt, such as a line torn by a crash, the file is rewritten without it.
      *
      * @param line applies one line; returns false if it is invalid
-     * @return whether all lines were valid; if not, the caller must rewrite the file
+     * @param replayed supplies the compacted form of the lines that were applied
+     * @param content what the journal holds, for the log
      */
-    boolean read(Predicate<String> line) throws IOException {
+    void read(Predicate<String> line, Supplier<Collection<String>> replayed, String content) throws IOException {
         if (!Files.exists(file)) {
-            return true;
+            return;
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         List<String> all = text.lines().toList();
@@ -58,7 +58,13 @@ final class LineJournal {
             intact &= isIntact(each) && line.test(each.substring(CRC_DIGITS));
         }
         lines = all.size();
-        return intact;
+        if (!intact) {
+            LOG.warn(
+                    "Dropped corrupt lines from {}. If {} are missing, use /pull to repair the replica.",
+                    file,
+                    content);
+            rewrite(replayed.get());
+        }
     }
 
     /**

@@ -78,7 +78,7 @@ final class RocksDatabase implements AutoCloseable {
             throw RocksFailure.openFailure(directory, e);
         } catch (IOException e) {
             options.close();
-            throw new StoreOpenException("Cannot use directory " + directory + ": " + e, e);
+            throw StoreOpenException.unusable(directory, e);
         } catch (StoreOpenException e) {
             options.close();
             throw e;
@@ -228,14 +228,12 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Sums a RocksDB property over all column families. */
     long sumOfFamilies(String name) {
-        return handles.keySet().stream()
-                .mapToLong(family -> property(family, name))
-                .sum();
-    }
-
-    private long property(RocksFamily family, String name) {
         try {
-            return db.getLongProperty(handle(family), name);
+            long sum = 0;
+            for (ColumnFamilyHandle family : handles.values()) {
+                sum += db.getLongProperty(family, name);
+            }
+            return sum;
         } catch (RocksDBException e) {
             throw failed("counting", e);
         }

@@ -38,11 +38,7 @@ final class RocksFailure {
     static StoreOpenException openFailure(Path directory, RocksDBException cause) {
         String message = String.valueOf(cause.getMessage());
         if (message.contains("While lock file") || message.contains("lock hold by")) {
-            return new StoreOpenException(
-                    "The store in " + directory
-                            + " is already open in this or another process. Stop that process, or use a different"
-                            + " DATA_DIR.",
-                    cause);
+            return StoreOpenException.alreadyOpen(directory, cause);
         }
         if (is(cause, Status.Code.Corruption)) {
             return StoreFormat.damaged(directory, "RocksDB cannot read its files", cause);

@@ -1,10 +1,10 @@
 package io.quorate.server.store.rocksdb;
 
+import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
@@ -24,7 +24,7 @@ public final class RocksLibrary {
                 NativeLibraryLoader.getInstance().loadLibrary(copy.toString());
             } finally {
                 // The library stays mapped. RocksDB's own cleanup would leak the copy if the process is killed.
-                delete(copy);
+                DurableFiles.deleteDirectory(copy);
             }
             RocksDB.loadLibrary();
         } catch (IOException | UnsatisfiedLinkError e) {
@@ -36,14 +36,5 @@ public final class RocksLibrary {
                     e);
         }
         loaded = true;
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(directory);
     }
 }

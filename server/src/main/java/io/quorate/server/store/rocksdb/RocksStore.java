@@ -104,7 +104,7 @@ public final class RocksStore implements KeyValueStore {
         try {
             return new RocksStore(directory, memory);
         } catch (IOException e) {
-            throw new StoreOpenException("Cannot use directory " + directory + ": " + e, e);
+            throw StoreOpenException.unusable(directory, e);
         }
     }
 
