@@ -1,10 +1,13 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.wire.ByteReader;
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.MalformedException;
+import io.quorate.server.peer.Handshake.Hello;
+import io.quorate.server.peer.Handshake.Rejection;
+import io.quorate.server.peer.Handshake.Welcome;
 import io.quorate.server.peer.frame.Frame;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,132 +32,93 @@ final class HandshakeCodec {
     private HandshakeCodec() {}
 
     static Frame encode(Handshake handshake) {
-        return switch (handshake) {
-            case Handshake.Hello hello -> frame(Frame.Kind.HELLO, encodeHello(hello));
-            case Handshake.Welcome welcome -> frame(Frame.Kind.WELCOME, encodeWelcome(welcome));
-            case Handshake.Rejection rejection -> frame(Frame.Kind.REJECTION, encodeRejection(rejection));
+        ByteWriter out = new ByteWriter();
+        out.fixed32(MAGIC);
+        Frame.Kind kind = switch (handshake) {
+            case Hello(ProtocolVersions versions, PeerIdentity self, String targetId) -> {
+                out.u8(versions.min());
+                out.u8(versions.max());
+                writeIdentity(out, self);
+                writeText(out, targetId);
+                yield Frame.Kind.HELLO;
+            }
+            case Welcome(int version, PeerIdentity self) -> {
+                out.u8(version);
+                writeIdentity(out, self);
+                yield Frame.Kind.WELCOME;
+            }
+            case Rejection(RejectReason reason, String detail) -> {
+                out.u8(reason.code());
+                writeText(out, truncate(detail));
+                yield Frame.Kind.REJECTION;
+            }
         };
+        return new Frame(kind, out.toBytes());
     }
 
     /** Returns empty if the frame is malformed or not a handshake frame. */
     static Optional<Handshake> decode(Frame frame) {
-        ByteBuffer in = frame.payload().asBuffer();
+        ByteReader in = new ByteReader(frame.payload());
         try {
-            return in.getInt() == MAGIC ? decodeBody(frame.kind(), in) : Optional.empty();
-        } catch (BufferUnderflowException | CharacterCodingException malformed) {
+            return in.fixed32() == MAGIC ? Optional.of(readBody(frame.kind(), in)) : Optional.empty();
+        } catch (MalformedException | IllegalArgumentException malformed) {
+            // The constructors of ProtocolVersions and PeerIdentity validate their arguments.
             return Optional.empty();
         }
     }
 
-    private static Optional<Handshake> decodeBody(Frame.Kind kind, ByteBuffer in) throws CharacterCodingException {
+    private static Handshake readBody(Frame.Kind kind, ByteReader in) {
         return switch (kind) {
-            case HELLO -> decodeHello(in);
-            case WELCOME -> decodeWelcome(in);
-            case REJECTION ->
-                Optional.of(new Handshake.Rejection(RejectReason.ofCode(unsigned(in)), printable(text(in))));
-            case PING, REQUEST, REPLY -> Optional.empty();
+            case HELLO -> new Hello(new ProtocolVersions(in.u8(), in.u8()), readIdentity(in), readId(in));
+            case WELCOME -> new Welcome(in.u8(), readIdentity(in));
+            case REJECTION -> new Rejection(RejectReason.ofCode(in.u8()), printable(readText(in)));
+            case PING, REQUEST, REPLY -> throw in.malformed("not a handshake frame");
         };
     }
 
-    private static Optional<Handshake> decodeHello(ByteBuffer in) throws CharacterCodingException {
-        int min = unsigned(in);
-        int max = unsigned(in);
-        Optional<PeerIdentity> self = identity(in);
-        String target = text(in);
-        return ProtocolVersions.isValid(min, max) && PeerIdentity.isValidId(target)
-                ? self.map(who -> new Handshake.Hello(new ProtocolVersions(min, max), who, target))
-                : Optional.empty();
+    private static void writeIdentity(ByteWriter out, PeerIdentity identity) {
+        out.flag(identity.clusterUuid().isPresent());
+        out.uuid(identity.clusterUuid().orElse(new UUID(0, 0)));
+        out.u8(identity.role().code());
+        out.uuid(identity.diskUuid());
+        out.fixed64(identity.incarnation());
+        writeText(out, identity.id());
     }
 
-    private static Optional<Handshake> decodeWelcome(ByteBuffer in) throws CharacterCodingException {
-        int version = unsigned(in);
-        return identity(in).map(who -> new Handshake.Welcome(version, who));
+    private static PeerIdentity readIdentity(ByteReader in) {
+        boolean hasCluster = in.flag();
+        UUID cluster = in.uuid();
+        PeerRole role = PeerRole.ofCode(in.u8()).orElseThrow(() -> in.malformed("unknown role"));
+        UUID disk = in.uuid();
+        long incarnation = in.fixed64();
+        return new PeerIdentity(
+                hasCluster ? Optional.of(cluster) : Optional.empty(), readId(in), role, disk, incarnation);
     }
 
-    private static ByteBuffer encodeHello(Handshake.Hello hello) {
-        ByteBuffer out = newPayload();
-        out.put((byte) hello.versions().min());
-        out.put((byte) hello.versions().max());
-        put(hello.self(), out);
-        put(hello.targetId(), out);
-        return out;
+    private static String readId(ByteReader in) {
+        return Optional.of(readText(in))
+                .filter(PeerIdentity::isValidId)
+                .orElseThrow(() -> in.malformed("invalid node ID"));
     }
 
-    private static ByteBuffer encodeWelcome(Handshake.Welcome welcome) {
-        ByteBuffer out = newPayload();
-        out.put((byte) welcome.version());
-        put(welcome.self(), out);
-        return out;
+    private static void writeText(ByteWriter out, String text) {
+        Bytes utf8 = Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));
+        out.u8(utf8.length() >> Byte.SIZE);
+        out.u8(utf8.length());
+        out.raw(utf8);
     }
 
-    private static ByteBuffer encodeRejection(Handshake.Rejection rejection) {
-        ByteBuffer out = newPayload();
-        out.put((byte) rejection.reason().code());
-        put(truncate(rejection.detail()), out);
-        return out;
-    }
-
-    private static ByteBuffer newPayload() {
-        return ByteBuffer.allocate(PeerLimits.MAX_HANDSHAKE_BYTES).putInt(MAGIC);
-    }
-
-    private static Frame frame(Frame.Kind kind, ByteBuffer body) {
-        byte[] payload = new byte[body.position()];
-        body.flip().get(payload);
-        return new Frame(kind, Bytes.wrap(payload));
-    }
-
-    private static void put(PeerIdentity identity, ByteBuffer out) {
-        out.put((byte) (identity.clusterUuid().isPresent() ? 1 : 0));
-        put(identity.clusterUuid().orElse(new UUID(0, 0)), out);
-        out.put((byte) identity.role().code());
-        put(identity.diskUuid(), out);
-        out.putLong(identity.incarnation());
-        put(identity.id(), out);
-    }
-
-    private static Optional<PeerIdentity> identity(ByteBuffer in) throws CharacterCodingException {
-        int hasCluster = unsigned(in);
-        UUID cluster = uuid(in);
-        Optional<PeerRole> role = PeerRole.ofCode(unsigned(in));
-        UUID disk = uuid(in);
-        long incarnation = in.getLong();
-        String id = text(in);
-        if (hasCluster > 1 || !PeerIdentity.isValidId(id)) {
-            return Optional.empty();
+    private static String readText(ByteReader in) {
+        byte[] utf8 = new byte[(in.u8() << Byte.SIZE) | in.u8()];
+        for (int i = 0; i < utf8.length; i++) {
+            utf8[i] = (byte) in.u8();
         }
-        Optional<UUID> clusterUuid = hasCluster == 1 ? Optional.of(cluster) : Optional.empty();
-        return role.map(known -> new PeerIdentity(clusterUuid, id, known, disk, incarnation));
-    }
-
-    private static void put(UUID uuid, ByteBuffer out) {
-        out.putLong(uuid.getMostSignificantBits());
-        out.putLong(uuid.getLeastSignificantBits());
-    }
-
-    private static UUID uuid(ByteBuffer in) {
-        return new UUID(in.getLong(), in.getLong());
-    }
-
-    private static void put(String text, ByteBuffer out) {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        out.putShort((short) utf8.length);
-        out.put(utf8);
+        return Bytes.wrap(utf8).asUtf8().orElseThrow(() -> in.malformed("invalid UTF-8"));
     }
 
     /** Replaces control characters to prevent log injection. */
     private static String printable(String text) {
         return text.replaceAll("\\p{Cntrl}", "?");
-    }
-
-    private static String text(ByteBuffer in) throws CharacterCodingException {
-        int length = Short.toUnsignedInt(in.getShort());
-        if (length > in.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        ByteBuffer utf8 = in.slice(in.position(), length);
-        in.position(in.position() + length);
-        return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
     }
 
     private static String truncate(String detail) {
@@ -163,9 +127,5 @@ final class HandshakeCodec {
             truncated = truncated.substring(0, truncated.length() * 3 / 4);
         }
         return truncated;
-    }
-
-    private static int unsigned(ByteBuffer in) {
-        return Byte.toUnsignedInt(in.get());
     }
 }

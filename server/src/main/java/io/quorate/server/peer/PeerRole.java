@@ -1,6 +1,7 @@
 package io.quorate.server.peer;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The role of a node. The codes are part of the wire format. */
 public enum PeerRole {
@@ -18,11 +19,6 @@ public enum PeerRole {
     }
 
     static Optional<PeerRole> ofCode(int code) {
-        for (PeerRole role : values()) {
-            if (role.code == code) {
-                return Optional.of(role);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(role -> role.code == code).findFirst();
     }
 }

@@ -14,13 +14,9 @@ public record ProtocolVersions(int min, int max) {
     private static final int LARGEST = 255;
 
     public ProtocolVersions {
-        if (!isValid(min, max)) {
+        if (min < 1 || min > max || max > LARGEST) {
             throw new IllegalArgumentException("Invalid version range: " + min + " to " + max);
         }
-    }
-
-    static boolean isValid(int min, int max) {
-        return min >= 1 && min <= max && max <= LARGEST;
     }
 
     OptionalInt newestCommon(ProtocolVersions other) {

@@ -1,5 +1,7 @@
 package io.quorate.server.peer;
 
+import java.util.stream.Stream;
+
 /** Why a handshake was rejected. The codes are part of the wire format. */
 public enum RejectReason {
     /** Any other reason, including codes from newer releases; see the detail text. */
@@ -24,11 +26,9 @@ public enum RejectReason {
     }
 
     static RejectReason ofCode(int code) {
-        for (RejectReason reason : values()) {
-            if (reason.code == code) {
-                return reason;
-            }
-        }
-        return OTHER;
+        return Stream.of(values())
+                .filter(reason -> reason.code == code)
+                .findFirst()
+                .orElse(OTHER);
     }
 }

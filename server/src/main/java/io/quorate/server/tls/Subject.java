@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -23,12 +24,7 @@ public record Subject(Kind kind, String name) {
         USER;
 
         private static Optional<Kind> of(String unit) {
-            for (Kind kind : values()) {
-                if (kind.unit().equals(unit)) {
-                    return Optional.of(kind);
-                }
-            }
-            return Optional.empty();
+            return Stream.of(values()).filter(kind -> kind.unit().equals(unit)).findFirst();
         }
 
         /** The value of the {@code OU} attribute. */
