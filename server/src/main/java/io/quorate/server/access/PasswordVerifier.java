@@ -76,20 +76,10 @@ public final class PasswordVerifier {
     }
 
     private final Map<String, Source> sources = new HashMap<>();
-    private final Map<String, Backoff> backoffs = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Backoff> eldest) {
-            return size() > MAX_BACKOFFS;
-        }
-    };
+    private final Map<String, Backoff> backoffs = lruMap(MAX_BACKOFFS);
 
     /** Digests that include a per-process pepper, which makes them useless elsewhere. */
-    private final Map<String, Boolean> verified = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > MAX_VERIFIED;
-        }
-    };
+    private final Map<String, Boolean> verified = lruMap(MAX_VERIFIED);
 
     private final String pepper = Secrets.newToken();
     private final Executor loop;
@@ -198,5 +188,14 @@ public final class PasswordVerifier {
                     user,
                     user);
         }
+    }
+
+    private static <V> Map<String, V> lruMap(int capacity) {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+                return size() > capacity;
+            }
+        };
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.server.peer;
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.Handshake.Hello;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,8 +75,6 @@ final class IncomingLinks {
 
     List<Future<Void>> finish() {
         closing = true;
-        List<Future<Void>> finished = new ArrayList<>();
-        List.copyOf(links).forEach(link -> finished.add(link.finish()));
-        return finished;
+        return List.copyOf(links).stream().map(IncomingLink::finish).toList();
     }
 }

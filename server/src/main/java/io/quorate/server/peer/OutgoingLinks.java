@@ -2,7 +2,6 @@ package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,8 +79,8 @@ final class OutgoingLinks {
     }
 
     List<Future<Void>> finish() {
-        List<Future<Void>> finished = new ArrayList<>();
-        links.values().forEach(link -> finished.add(link.finish()));
+        List<Future<Void>> finished =
+                links.values().stream().map(OutgoingLink::finish).toList();
         links.clear();
         return finished;
     }

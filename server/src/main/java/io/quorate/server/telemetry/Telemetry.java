@@ -4,8 +4,6 @@ import com.sun.management.OperatingSystemMXBean;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tag;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -23,22 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /** The metrics registry of one node; thread-safe. */
 public final class Telemetry implements AutoCloseable {
-    private static final Duration[] BUCKETS = {
-        Duration.ofMillis(1),
-        Duration.ofMillis(2),
-        Duration.ofMillis(5),
-        Duration.ofMillis(10),
-        Duration.ofMillis(25),
-        Duration.ofMillis(50),
-        Duration.ofMillis(100),
-        Duration.ofMillis(250),
-        Duration.ofMillis(500),
-        Duration.ofMillis(1_000),
-        Duration.ofMillis(2_500)
-    };
+    private static final Duration[] BUCKETS = LongStream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500)
+            .mapToObj(Duration::ofMillis)
+            .toArray(Duration[]::new);
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ConcurrentHashMap<Request, Timer> requests = new ConcurrentHashMap<>();
@@ -84,10 +73,9 @@ public final class Telemetry implements AutoCloseable {
     private Timer timer(Request request) {
         return Timer.builder("quorate.http.requests")
                 .description("HTTP request latency, from the arrival of the headers to the response.")
-                .tags(Tags.of(
-                        Tag.of("route", request.route()),
-                        Tag.of("method", request.method()),
-                        Tag.of("status", Integer.toString(request.status()))))
+                .tag("route", request.route())
+                .tag("method", request.method())
+                .tag("status", Integer.toString(request.status()))
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }
@@ -100,7 +88,7 @@ public final class Telemetry implements AutoCloseable {
     private Timer timer(Command command) {
         return Timer.builder("quorate.redis.commands")
                 .description("Redis command latency, from arrival to reply.")
-                .tags(Tags.of(Tag.of("family", command.family()), Tag.of("outcome", command.outcome())))
+                .tags("family", command.family(), "outcome", command.outcome())
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,8 +24,6 @@ public final class MapHandler {
 
     private final Supplier<ClusterMap> maps;
     private final ClientAddresses addresses;
-    private @Nullable Partitioning partitioning;
-    private int partitions;
 
     public MapHandler(Supplier<ClusterMap> maps, AccessService access) {
         this.maps = maps;
@@ -59,27 +56,17 @@ public final class MapHandler {
                 map.regions());
     }
 
-    private PartitionRoute route(ClusterMap map, Bytes key) {
+    private static PartitionRoute route(ClusterMap map, Bytes key) {
         if (map.partitions() == 0) {
             throw ProblemException.of(
                     Problem.NOT_READY,
                     "The cluster has no partitions yet. They are created when its workers register.");
         }
-        int partition = partitioning(map.partitions()).of(key);
+        int partition = new Partitioning(map.partitions()).of(key);
         return map.route(partition)
                 .orElseThrow(() -> ProblemException.of(
                         Problem.NOT_READY,
                         "Partition " + partition + " has no replicas yet: too few workers have registered."));
-    }
-
-    private Partitioning partitioning(int count) {
-        Partitioning known = partitioning;
-        if (known == null || partitions != count) {
-            known = new Partitioning(count);
-            partitioning = known;
-            partitions = count;
-        }
-        return known;
     }
 
     private static void write(

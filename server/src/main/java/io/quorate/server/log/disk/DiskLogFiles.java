@@ -108,16 +108,8 @@ public final class DiskLogFiles implements LogFiles {
         return FileChannel.open(directory.resolve(name), all);
     }
 
-    private static final class DiskSegmentFile implements SegmentFile {
-        private final FileChannel channel;
-        private final boolean writesAreDurable;
-
-        /** {@code writesAreDurable} is true if the channel was opened with {@code O_DSYNC}. */
-        DiskSegmentFile(FileChannel channel, boolean writesAreDurable) {
-            this.channel = channel;
-            this.writesAreDurable = writesAreDurable;
-        }
-
+    /** {@code writesAreDurable} is true if the channel was opened with {@code O_DSYNC}. */
+    private record DiskSegmentFile(FileChannel channel, boolean writesAreDurable) implements SegmentFile {
         @Override
         public long sizeBytes() throws IOException {
             return channel.size();
