@@ -37,10 +37,9 @@ final class IncomingLink implements PeerConnection.Listener {
         return queue.queuedBytes();
     }
 
-    boolean send(String peerId, Bytes payload) {
+    boolean send(Bytes payload) {
         boolean queued = queue.offer(
                 new Frame(Frame.Kind.REPLY, payload), environment.settings().maxQueuedBytes());
-        environment.counters().of(peerId).framesDropped += queued ? 0 : 1;
         connection.wake();
         return queued;
     }
@@ -93,7 +92,7 @@ final class IncomingLink implements PeerConnection.Listener {
         peer = Optional.of(initiator);
         all.established(this, initiator);
         Future<Void> _ = connection.sendHandshake(welcome);
-        connection.establish(welcome.version(), environment.counters().of(initiator.id()));
+        connection.establish(welcome.version());
         LOG.debug(
                 "Peer {} connected from {}, incarnation {}",
                 initiator.id(),

@@ -55,17 +55,12 @@ final class IncomingLinks {
 
     boolean reply(String peerId, Bytes payload) {
         IncomingLink link = byPeer.get(peerId);
-        return link != null && link.send(peerId, payload);
+        return link != null && link.send(payload);
     }
 
     boolean replyWritable(String peerId) {
         IncomingLink link = byPeer.get(peerId);
         return link != null && link.queuedBytes() < PeerLimits.WRITABLE_BELOW_BYTES;
-    }
-
-    long queuedBytes(String peerId) {
-        IncomingLink link = byPeer.get(peerId);
-        return link == null ? 0 : link.queuedBytes();
     }
 
     void tick() {

@@ -21,7 +21,6 @@ record LinkEnvironment(
         PeerSettings settings,
         Supplier<PeerIdentity> self,
         PeerEvents events,
-        PeerCounters counters,
         LogThrottle logThrottle) {
     /** Completes the result on the links' event loop; Vert.x servers and clients may use other threads. */
     <T> Future<T> onContext(Future<T> outcome) {

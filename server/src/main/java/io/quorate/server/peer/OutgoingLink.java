@@ -40,7 +40,6 @@ final class OutgoingLink {
     private final String peerId;
     private final HostPort address;
     private final Backoff backoff;
-    private final PeerCounters.Counts counters;
     private final FrameQueue queue = new FrameQueue();
 
     private State state = new State.Waiting(0);
@@ -59,16 +58,11 @@ final class OutgoingLink {
         this.address = address;
         PeerSettings settings = environment.settings();
         this.backoff = new Backoff(settings.minBackoffMillis(), settings.maxBackoffMillis(), random);
-        this.counters = environment.counters().of(peerId);
         dialAfterBackoff();
     }
 
     HostPort address() {
         return address;
-    }
-
-    long queuedBytes() {
-        return queue.queuedBytes();
     }
 
     boolean writable() {
@@ -79,23 +73,14 @@ final class OutgoingLink {
         Frame frame = new Frame(Frame.Kind.REQUEST, payload);
         return switch (state) {
             case State.Up up -> {
-                boolean queued =
-                        counted(queue.offer(frame, environment.settings().maxQueuedBytes()));
+                boolean queued = queue.offer(frame, environment.settings().maxQueuedBytes());
                 up.connection().wake();
                 yield queued;
             }
-            case State.Waiting _, State.Connecting _, State.Handshaking _ -> queuedWhileDown(frame);
-            case State.Closed _ -> counted(false);
+            case State.Waiting _, State.Connecting _, State.Handshaking _ ->
+                queue.offer(frame, PeerLimits.MAX_QUEUED_WHILE_DOWN_BYTES);
+            case State.Closed _ -> false;
         };
-    }
-
-    private boolean queuedWhileDown(Frame frame) {
-        return counted(queue.offer(frame, PeerLimits.MAX_QUEUED_WHILE_DOWN_BYTES));
-    }
-
-    private boolean counted(boolean queued) {
-        counters.framesDropped += queued ? 0 : 1;
-        return queued;
     }
 
     void tick() {
@@ -124,7 +109,7 @@ final class OutgoingLink {
             }
             case State.Waiting _, State.Connecting _, State.Closed _ -> {}
         }
-        counters.framesDropped += queue.clear();
+        queue.clear();
     }
 
     /** Closes permanently after flushing the queue. */
@@ -247,7 +232,7 @@ final class OutgoingLink {
     private void up(State.Handshaking handshake, Welcome welcome) {
         ticksUp = 0;
         state = new State.Up(handshake.connection(), welcome.self());
-        handshake.connection().establish(welcome.version(), counters);
+        handshake.connection().establish(welcome.version());
         LOG.info("{} connected to {} at {}", self(), peerId, address);
         report(new LinkState.Connected(welcome.self(), welcome.version()));
     }

@@ -68,11 +68,6 @@ final class OutgoingLinks {
         return link != null && link.writable();
     }
 
-    long queuedBytes(String peerId) {
-        OutgoingLink link = links.get(peerId);
-        return link == null ? 0 : link.queuedBytes();
-    }
-
     void tick() {
         // Iterate over a copy: a link event may change the addresses.
         List.copyOf(links.values()).forEach(OutgoingLink::tick);

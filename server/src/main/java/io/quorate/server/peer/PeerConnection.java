@@ -3,7 +3,6 @@ package io.quorate.server.peer;
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.Handshake.Rejection;
 import io.quorate.server.peer.frame.Frame;
-import io.quorate.server.peer.frame.FrameCodec;
 import io.quorate.server.peer.frame.FrameQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -47,7 +46,6 @@ final class PeerConnection implements Transport.Receiver {
     private final Listener listener;
     private final Promise<Void> closed = Promise.promise();
 
-    private PeerCounters.Counts counters = new PeerCounters.Counts();
     private boolean open = true;
     private boolean established;
     private boolean finishing;
@@ -95,9 +93,7 @@ final class PeerConnection implements Transport.Receiver {
     }
 
     /** Completes the handshake and starts sending the queue in the negotiated version. */
-    void establish(int agreedVersion, PeerCounters.Counts peerCounters) {
-        counters = peerCounters;
-        counters.connections++;
+    void establish(int agreedVersion) {
         transport.versionNegotiated(agreedVersion);
         established = true;
         wake();
@@ -117,9 +113,6 @@ final class PeerConnection implements Transport.Receiver {
             return;
         }
         List<Frame> chunk = queue.nextChunk();
-        counters.framesSent += chunk.size();
-        counters.bytesSent += FrameCodec.sizeBytes(chunk);
-        counters.writes++;
         sentSinceTick = true;
         writing = true;
         Future<Void> write = transport.write(chunk);
@@ -142,8 +135,6 @@ final class PeerConnection implements Transport.Receiver {
         if (!open) {
             return;
         }
-        counters.framesReceived++;
-        counters.bytesReceived += FrameCodec.sizeBytes(frame);
         if (frame.kind() == Frame.Kind.PING && established) {
             return;
         }
@@ -210,8 +201,7 @@ final class PeerConnection implements Transport.Receiver {
         if (open) {
             open = false;
             if (established) {
-                counters.losses++;
-                counters.framesDropped += queue.clear();
+                queue.clear();
             }
             closed.complete();
             listener.lost(reason);

@@ -29,9 +29,6 @@ public final class PeerLimits {
     /** Incoming connections above this limit are closed immediately. */
     public static final int MAX_ACCEPTED_CONNECTIONS = 1024;
 
-    /** Peers above this limit share one set of counters. */
-    static final int MAX_COUNTED_PEERS = 1024;
-
     /** The number of distinct log lines tracked to suppress repetitions. */
     static final int MAX_THROTTLED_LINES = 64;
 

@@ -87,12 +87,6 @@ final class TcpPeerLinks implements PeerLinks {
     }
 
     @Override
-    public Map<String, LinkStats> stats() {
-        requireLoop();
-        return environment.counters().stats(id -> outgoing.queuedBytes(id) + incoming.queuedBytes(id));
-    }
-
-    @Override
     public Optional<HostPort> listeningAt() {
         return listeningAt;
     }

@@ -55,8 +55,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
         if (!context.isEventLoopContext() || !context.nettyEventLoop().inEventLoop()) {
             throw new IllegalStateException("Peer links must be opened on the event loop that will own them");
         }
-        LinkEnvironment environment =
-                new LinkEnvironment(vertx, context, settings, self, events, new PeerCounters(), new LogThrottle());
+        LinkEnvironment environment = new LinkEnvironment(vertx, context, settings, self, events, new LogThrottle());
         TcpPeerLinks links =
                 new TcpPeerLinks(environment, new Transports(vertx, context, settings, tls, inMemory), random);
         return listen.map(address -> listen(environment, links, address)).orElse(Future.succeededFuture(links));

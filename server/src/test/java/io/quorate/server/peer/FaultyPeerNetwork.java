@@ -143,11 +143,6 @@ final class FaultyPeerNetwork implements PeerNetwork {
         }
 
         @Override
-        public Map<String, LinkStats> stats() {
-            return real.stats();
-        }
-
-        @Override
         public Optional<HostPort> listeningAt() {
             return real.listeningAt();
         }

@@ -220,7 +220,6 @@ abstract class PeerNetworkContract {
                     .count();
         });
         assertThat(taken).isEqualTo(PeerLimits.MAX_QUEUED_WHILE_DOWN_BYTES / 100_074);
-        assertThat(w1.stats("w2").framesDropped()).isEqualTo(100 - taken);
     }
 
     @Test

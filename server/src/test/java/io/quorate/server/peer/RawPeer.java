@@ -1,5 +1,7 @@
 package io.quorate.server.peer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameCodecTest;
 import io.quorate.server.peer.frame.FrameDecoder;
@@ -65,7 +67,7 @@ final class RawPeer implements AutoCloseable {
         RawPeer peer = dial(address);
         peer.send(FrameCodecTest.encoded(
                 HandshakeCodec.encode(new Handshake.Hello(ProtocolVersions.CURRENT, self, targetId)), 1));
-        peer.next();
+        assertThat(peer.next().kind()).isEqualTo(Frame.Kind.WELCOME);
         peer.decoder.handshakeDone(1, PeerLimits.MAX_FRAME_BYTES);
         return peer;
     }

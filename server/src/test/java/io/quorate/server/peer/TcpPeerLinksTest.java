@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.TestPeer.Change;
 import io.quorate.server.peer.TestPeer.Received;
-import io.quorate.server.peer.frame.FrameCodec;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -95,18 +94,6 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void messagesOfOneLoopIterationShareOneWrite() {
-        TestPeer w2 = peer("w2", NO_TICK_MILLIS);
-        TestPeer w1 = peer("w1", NO_TICK_MILLIS).linkedTo(w2);
-        loop.run(() -> IntStream.range(0, 1_000).forEach(n -> w1.links().request("w2", number(n))));
-        w2.awaitMessages(1_000);
-        assertThat(w1.stats("w2").writes()).isEqualTo(1);
-        assertThat(w1.stats("w2").framesSent()).isEqualTo(1_000);
-        assertThat(w1.stats("w2").bytesSent()).isEqualTo(1_000 * (FrameCodec.HEADER_BYTES + 4));
-        assertThat(w2.stats("w1").framesReceived()).isEqualTo(1_000);
-    }
-
-    @Test
     void aMaximumSizeMessageArrivesIntact() {
         byte[] large = new byte[PeerLimits.MAX_FRAME_BYTES];
         new Random(3).nextBytes(large);
@@ -128,10 +115,14 @@ class TcpPeerLinksTest {
             try (RawPeer slow = RawPeer.welcome(server, worker("slow"))) {
                 w1.awaitConnected("slow");
                 w1.awaitConnected("w2");
+                // Nothing is written during one event loop iteration, so the queue alone accepts these.
+                long accepted = loop.on(() -> IntStream.range(0, 64)
+                        .filter(_ -> w1.links().request("slow", payload))
+                        .count());
+                assertThat(accepted * payload.length())
+                        .isBetween(PeerLimits.MAX_QUEUED_BYTES - payload.length(), PeerLimits.MAX_QUEUED_BYTES);
                 Loop.eventually(
                         "the queue is full", () -> !loop.on(() -> w1.links().request("slow", payload)));
-                assertThat(w1.stats("slow").queuedBytes()).isLessThanOrEqualTo(PeerLimits.MAX_QUEUED_BYTES);
-                assertThat(w1.stats("slow").framesDropped()).isPositive();
                 assertThat((boolean) loop.on(() -> w1.links().writable("slow"))).isFalse();
                 assertThat((boolean) loop.on(() -> w1.links().writable("w2"))).isTrue();
                 w1.request("w2", "not held up");
@@ -139,7 +130,9 @@ class TcpPeerLinksTest {
                 assertThat(slow.next().payload()).isEqualTo(payload);
             }
             w1.await(LinkState.Disconnected.class, "slow", 1);
-            assertThat(w1.stats("slow").queuedBytes()).isZero();
+            // Only an empty queue accepts a payload of this size while the peer is disconnected.
+            assertThat((boolean) loop.on(() -> w1.links().request("slow", payload)))
+                    .isTrue();
         }
     }
 
@@ -163,10 +156,13 @@ class TcpPeerLinksTest {
     void pingsKeepAnIdleLinkAlive() {
         TestPeer w2 = peer("w2", SHORT_TICK_MILLIS);
         TestPeer w1 = peer("w1", SHORT_TICK_MILLIS).linkedTo(w2);
-        Loop.eventually(
-                "many pings in both directions",
-                () -> w1.stats("w2").framesReceived() >= 10 && w2.stats("w1").framesReceived() >= 10);
-        assertThat(w1.stats("w2").losses()).isZero();
+        // Each of these silent connections lasts as long as the idle link would without pings.
+        for (int timeouts = 0; timeouts < 6; timeouts++) {
+            try (RawPeer silent = RawPeer.linked(w2.address(), worker("silent"), "w2")) {
+                silent.awaitClosed();
+            }
+        }
+        assertThat(w1.count(LinkState.Disconnected.class, "w2")).isZero();
         assertThat(w1.messages()).isEmpty();
         assertThat(w2.messages()).isEmpty();
     }
@@ -190,7 +186,6 @@ class TcpPeerLinksTest {
         TestPeer w2 = peer("w2", SHORT_TICK_MILLIS);
         try (RawPeer gone = RawPeer.linked(w2.address(), worker("gone"), "w2")) {
             gone.awaitClosed();
-            assertThat(w2.stats("gone").connections()).isEqualTo(1);
             Loop.eventually("no connection is left", () -> !w2.reply("gone", "there?"));
         }
     }

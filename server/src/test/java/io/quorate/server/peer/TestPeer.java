@@ -105,10 +105,6 @@ final class TestPeer implements PeerEvents {
         return loop.on(() -> links().reply(peerId, Bytes.utf8(text)));
     }
 
-    LinkStats stats(String peerId) {
-        return Optional.ofNullable(loop.on(() -> links().stats()).get(peerId)).orElseThrow();
-    }
-
     /** Closes the links, and fails if any event arrived off the event loop. */
     void close() {
         loop.await(() -> links().close().onComplete(_ -> requireLoop()));

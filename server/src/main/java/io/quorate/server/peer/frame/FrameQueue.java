@@ -47,12 +47,9 @@ public final class FrameQueue {
         return chunk;
     }
 
-    /** Empties the queue and returns the number of dropped frames. */
-    public int clear() {
-        int lost = frames.size();
+    public void clear() {
         frames.clear();
         queuedBytes = 0;
-        return lost;
     }
 
     private static long countedBytes(Frame frame) {

@@ -66,10 +66,11 @@ class FrameQueueTest {
     }
 
     @Test
-    void clearReturnsTheNumberOfDroppedFrames() {
+    void clearDropsAllFrames() {
         queue.offer(ofSize(1_000), NO_LIMIT);
         queue.offer(ofSize(1_000), NO_LIMIT);
-        assertThat(queue.clear()).isEqualTo(2);
+        queue.clear();
+        assertThat(queue.isEmpty()).isTrue();
         assertThat(queue.queuedBytes()).isZero();
     }
 }
