@@ -43,7 +43,7 @@ public sealed interface Condition {
     record AnyOf(List<Revision> revisions) implements Condition {
         public AnyOf {
             revisions = List.copyOf(revisions);
-            requireFew(revisions);
+            requireWithinLimit(revisions);
         }
 
         @Override
@@ -61,7 +61,7 @@ public sealed interface Condition {
     record NoneOf(List<Revision> revisions) implements Condition {
         public NoneOf {
             revisions = List.copyOf(revisions);
-            requireFew(revisions);
+            requireWithinLimit(revisions);
         }
 
         @Override
@@ -74,7 +74,7 @@ public sealed interface Condition {
     /** The condition that always holds. */
     Condition ALWAYS = new Always();
 
-    private static void requireFew(List<Revision> revisions) {
+    private static void requireWithinLimit(List<Revision> revisions) {
         if (revisions.size() > MAX_REVISIONS) {
             throw new IllegalArgumentException("a condition can list at most " + MAX_REVISIONS + " revisions");
         }

@@ -40,8 +40,8 @@ public sealed interface Outcome {
         }
 
         /** Returns a copy with the given timing trace. */
-        public Applied with(Explanation how) {
-            return new Applied(revision, existed, acks, replicas, quorum, result, Optional.of(how));
+        public Applied with(Explanation trace) {
+            return new Applied(revision, existed, acks, replicas, quorum, result, Optional.of(trace));
         }
     }
 

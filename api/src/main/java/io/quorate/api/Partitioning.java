@@ -44,17 +44,17 @@ public final class Partitioning {
     }
 
     private int hash(Bytes key) {
-        hashed(key).addTo(sha256);
+        hashInput(key).addTo(sha256);
         long first = java.nio.ByteBuffer.wrap(sha256.digest()).getLong();
         return (int) Long.remainderUnsigned(first, partitions);
     }
 
     /** Returns the partition of all keys with this prefix, if the prefix contains a complete hash tag. */
     public OptionalInt ofAll(Bytes prefix) {
-        return hashed(prefix).length() < prefix.length() ? OptionalInt.of(of(prefix)) : OptionalInt.empty();
+        return hashInput(prefix).length() < prefix.length() ? OptionalInt.of(of(prefix)) : OptionalInt.empty();
     }
 
-    private static Bytes hashed(Bytes key) {
+    private static Bytes hashInput(Bytes key) {
         int open = indexOf(key, '{', 0);
         if (open < 0) {
             return key;
@@ -63,9 +63,9 @@ public final class Partitioning {
         return close > open + 1 ? key.slice(open + 1, close) : key;
     }
 
-    private static int indexOf(Bytes key, char wanted, int from) {
+    private static int indexOf(Bytes key, char character, int from) {
         for (int i = from; i < key.length(); i++) {
-            if (key.at(i) == wanted) {
+            if (key.at(i) == character) {
                 return i;
             }
         }

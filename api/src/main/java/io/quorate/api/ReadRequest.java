@@ -19,10 +19,10 @@ public record ReadRequest(Bytes key, Consistency consistency, long maxStalenessM
     public static final long DEFAULT_STALENESS_MILLIS = 500;
 
     public ReadRequest {
-        boolean fits = consistency == Consistency.BOUNDED
+        boolean valid = consistency == Consistency.BOUNDED
                 ? maxStalenessMillis >= 1 && maxStalenessMillis <= MAX_STALENESS_MILLIS
                 : maxStalenessMillis == 0;
-        if (!fits) {
+        if (!valid) {
             throw new IllegalArgumentException(
                     "invalid maximum staleness of %d ms for %s".formatted(maxStalenessMillis, consistency));
         }

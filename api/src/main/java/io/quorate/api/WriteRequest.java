@@ -53,13 +53,13 @@ public record WriteRequest(List<Command> commands, Optional<WriteName> name, int
     }
 
     /** Returns a copy that waits until the given number of replicas have persisted the write. */
-    public WriteRequest withAcks(int wanted) {
-        return new WriteRequest(commands, name, wanted, explain);
+    public WriteRequest withAcks(int replicas) {
+        return new WriteRequest(commands, name, replicas, explain);
     }
 
     /** Returns a copy that requests a timing trace, or does not. */
-    public WriteRequest explained(boolean wanted) {
-        return new WriteRequest(commands, name, acks, wanted);
+    public WriteRequest explained(boolean enabled) {
+        return new WriteRequest(commands, name, acks, enabled);
     }
 
     /** Returns a non-idempotent write of one command. */

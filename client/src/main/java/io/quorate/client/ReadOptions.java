@@ -33,10 +33,10 @@ public record ReadOptions(Consistency consistency, Optional<Duration> maxStalene
         if (maxStaleness.isPresent() && consistency != Consistency.BOUNDED) {
             throw new IllegalArgumentException("a maximum staleness applies to consistency BOUNDED only");
         }
-        boolean fits = maxStaleness
+        boolean valid = maxStaleness
                 .filter(time -> time.compareTo(MIN_STALENESS) < 0 || time.compareTo(MAX_STALENESS) > 0)
                 .isEmpty();
-        if (!fits) {
+        if (!valid) {
             throw new IllegalArgumentException(
                     "the maximum staleness must be from 1 ms to 1 h, not " + maxStaleness.orElseThrow());
         }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A {@code quorate test-host} process. It runs one node at a time and is reused by later clusters. */
 final class Host {
-    private static final long ANSWER_SECONDS = 60;
+    private static final long REPLY_TIMEOUT_SECONDS = 60;
     private static final String DONE = "done";
     private static final String REFUSED = "refused ";
     private static final Set<Host> ALL = ConcurrentHashMap.newKeySet();
@@ -27,7 +27,7 @@ final class Host {
     private final Process process;
     private final Path log;
     private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
-    private int unanswered;
+    private int pendingReplies;
 
     private Host(String role) throws IOException {
         this.role = role;
@@ -45,8 +45,8 @@ final class Host {
 
     /** Returns an idle host that has run this role before, or a new host. */
     static Host take(String role) {
-        Host kept = idle(role).poll();
-        return kept == null ? launch(role) : kept;
+        Host pooled = idle(role).poll();
+        return pooled == null ? launch(role) : pooled;
     }
 
     private static Host launch(String role) {
@@ -74,7 +74,7 @@ final class Host {
 
     /** Sends a command without waiting for it. */
     Host send(String... words) {
-        unanswered++;
+        pendingReplies++;
         try {
             process.outputWriter(StandardCharsets.UTF_8)
                     .append(String.join("\t", words))
@@ -88,8 +88,8 @@ final class Host {
     /** Waits until all commands are done. */
     void await() {
         try {
-            for (; unanswered > 0; unanswered--) {
-                String response = replies.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
+            for (; pendingReplies > 0; pendingReplies--) {
+                String response = replies.poll(REPLY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 if (!DONE.equals(response)) {
                     kill();
                     throw new IllegalStateException(

@@ -19,12 +19,12 @@ final class Installation {
 
     static synchronized Path directory() throws IOException {
         if (directory == null) {
-            Path made = Files.createTempDirectory("quorate-test-");
+            Path created = Files.createTempDirectory("quorate-test-");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 Host.killAll();
-                delete(made);
+                delete(created);
             }));
-            directory = made;
+            directory = created;
         }
         return directory;
     }
@@ -44,25 +44,25 @@ final class Installation {
                         "No Quorate runtime was found. Add the dependency io.quorate:quorate-runtime"
                                 + " with the classifier linux-x64, or set QUORATE_HOME to an unpacked archive.");
             }
-            Path into = Files.createTempDirectory(directory(), "runtime-");
-            Path packed = into.resolve("packed");
+            Path target = Files.createTempDirectory(directory(), "runtime-");
+            Path packed = target.resolve("packed");
             Files.copy(archive, packed);
-            run("tar", "-xzf", packed.toString(), "--strip-components=1", "-C", into.toString());
-            return into;
+            run("tar", "-xzf", packed.toString(), "--strip-components=1", "-C", target.toString());
+            return target;
         }
     }
 
-    static void delete(Path all) {
-        run("rm", "-rf", all.toString());
+    static void delete(Path tree) {
+        run("rm", "-rf", tree.toString());
     }
 
     static void run(String... command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.onExit().join().exitValue() != 0) {
-                throw new IllegalStateException(String.join(" ", command) + " failed: " + said);
+                throw new IllegalStateException(String.join(" ", command) + " failed: " + output);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -12,7 +12,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Starts a cluster when a test first needs it, and stops it after the test. */
 final class QuorateExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
-    private static final ExtensionContext.Namespace OURS = ExtensionContext.Namespace.create(Quorate.class);
+    private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(Quorate.class);
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -22,23 +22,23 @@ final class QuorateExtension implements ParameterResolver, AfterEachCallback, Af
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        TestCluster cluster = context.getStore(OURS).get(TestCluster.class, TestCluster.class);
+        TestCluster cluster = context.getStore(NAMESPACE).get(TestCluster.class, TestCluster.class);
         if (cluster == null) {
-            Quorate wanted = wanted(context);
-            cluster = TestCluster.launch(wanted.workers(), wanted.settings());
-            context.getStore(OURS).put(TestCluster.class, cluster);
+            Quorate annotation = annotation(context);
+            cluster = TestCluster.launch(annotation.workers(), annotation.settings());
+            context.getStore(NAMESPACE).put(TestCluster.class, cluster);
         }
         return parameter.getParameter().getType() == TestCluster.class ? cluster : cluster.client();
     }
 
-    private static Quorate wanted(ExtensionContext context) {
+    private static Quorate annotation(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(context.getElement(), Quorate.class)
-                .orElseGet(() -> wanted(context.getParent().orElseThrow()));
+                .orElseGet(() -> annotation(context.getParent().orElseThrow()));
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        Optional.ofNullable(context.getStore(OURS).remove(TestCluster.class, TestCluster.class))
+        Optional.ofNullable(context.getStore(NAMESPACE).remove(TestCluster.class, TestCluster.class))
                 .ifPresent(TestCluster::close);
     }
 

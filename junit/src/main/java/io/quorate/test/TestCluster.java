@@ -43,7 +43,8 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration MAX_AHEAD = Duration.ofDays(36_500);
     private static final Pattern HEALTHY = Pattern.compile(
             "\"summary\":\\{\"partitions\":[1-9].*?\"underReplicated\":0,\"leaderless\":0,\"moving\":0");
-    private static final Pattern LED = Pattern.compile("\"summary\":\\{\"partitions\":[1-9].*?\"leaderless\":0");
+    private static final Pattern ALL_HAVE_LEADERS =
+            Pattern.compile("\"summary\":\\{\"partitions\":[1-9].*?\"leaderless\":0");
     private static final Pattern LEADER = Pattern.compile("\"primaryId\":\"(\\w+)\"");
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -57,7 +58,7 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
 
     /** The ports reserved by all clusters in this JVM, each mapped to its cluster's directory. */
-    private static final Map<Integer, Path> TAKEN = new ConcurrentHashMap<>();
+    private static final Map<Integer, Path> RESERVED_PORTS = new ConcurrentHashMap<>();
 
     private record Ports(int http, int peer, int redis) {}
 
@@ -111,11 +112,11 @@ public final class TestCluster implements AutoCloseable {
 
     private synchronized TestCluster startAll() {
         try {
-            long begunNanos = System.nanoTime();
-            ports.keySet().forEach(this::begin);
+            long startNanos = System.nanoTime();
+            ports.keySet().forEach(this::startAsync);
             running.values().forEach(Host::await);
-            awaitPartitions(LED);
-            if (System.nanoTime() - begunNanos > JOIN_TIMEOUT.toNanos()) {
+            awaitPartitions(ALL_HAVE_LEADERS);
+            if (System.nanoTime() - startNanos > JOIN_TIMEOUT.toNanos()) {
                 awaitHealthy();
             }
             return this;
@@ -127,11 +128,13 @@ public final class TestCluster implements AutoCloseable {
 
     private int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return TAKEN.putIfAbsent(socket.getLocalPort(), directory) == null ? socket.getLocalPort() : freePort();
+            return RESERVED_PORTS.putIfAbsent(socket.getLocalPort(), directory) == null
+                    ? socket.getLocalPort()
+                    : freePort();
         }
     }
 
-    private void begin(String id) {
+    private void startAsync(String id) {
         String role = id.equals(CONTROLLER) ? "controller" : "worker";
         Ports own = ports(id);
         Host spare = replacements.remove(id);
@@ -193,11 +196,11 @@ public final class TestCluster implements AutoCloseable {
     /** Returns a host that has loaded its classes by starting and stopping a throwaway worker. */
     private Host warmedUp() {
         try {
-            String nobody = "http://127.0.0.1:" + ports(CONTROLLER).redis();
+            String unusedAddress = "http://127.0.0.1:" + ports(CONTROLLER).redis();
             return Host.take("worker")
                     .send(
                             "worker",
-                            "CONTROLLER=" + nobody,
+                            "CONTROLLER=" + unusedAddress,
                             "DATA_DIR=" + directory.resolve(UUID.randomUUID().toString()),
                             "PORT=" + freePort(),
                             "PEER_PORT=" + freePort(),
@@ -213,7 +216,7 @@ public final class TestCluster implements AutoCloseable {
         if (running.containsKey(id)) {
             throw new IllegalStateException(id + " is already running.");
         }
-        begin(id);
+        startAsync(id);
         host(id).await();
     }
 
@@ -265,11 +268,11 @@ public final class TestCluster implements AutoCloseable {
         awaitPartitions(HEALTHY);
     }
 
-    private void awaitPartitions(Pattern wanted) {
+    private void awaitPartitions(Pattern expected) {
         running.keySet().stream()
                 .filter(id -> !paused.contains(id) && !cut.contains(id))
                 .forEach(id -> await(id, "/readyz", Pattern.compile("")));
-        await(CONTROLLER, "/partitions", wanted);
+        await(CONTROLLER, "/partitions", expected);
     }
 
     /** Returns the log of a node's process, including output from earlier tests. */
@@ -277,23 +280,23 @@ public final class TestCluster implements AutoCloseable {
         return host(id).log();
     }
 
-    private Matcher await(String id, String target, Pattern wanted) {
+    private Matcher await(String id, String target, Pattern expected) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address(id) + target))
                 .timeout(TIMEOUT)
                 .build();
         String last = "";
-        for (long begun = System.nanoTime();
-                System.nanoTime() - begun < TIMEOUT.toNanos();
+        for (long startNanos = System.nanoTime();
+                System.nanoTime() - startNanos < TIMEOUT.toNanos();
                 LockSupport.parkNanos(POLL.toNanos())) {
             try {
                 HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
                 last = response.body();
-                Matcher found = wanted.matcher(last);
+                Matcher found = expected.matcher(last);
                 if (response.statusCode() == 200 && found.find()) {
                     return found;
                 }
-            } catch (IOException unanswered) {
-                last = unanswered.toString();
+            } catch (IOException failure) {
+                last = failure.toString();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 break;
@@ -332,7 +335,7 @@ public final class TestCluster implements AutoCloseable {
         replacements.clear();
         running.clear();
         paused.clear();
-        TAKEN.values().removeIf(directory::equals);
+        RESERVED_PORTS.values().removeIf(directory::equals);
         Installation.delete(directory);
     }
 }

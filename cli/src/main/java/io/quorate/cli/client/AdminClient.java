@@ -60,12 +60,12 @@ public final class AdminClient implements AutoCloseable {
     /** Lists the controller group, and adds its members to the addresses that this client tries. */
     public AdminApi.Group group() throws RequestFailedException {
         AdminApi.Group group = get("/admin/controllers", AdminApi.Group.class);
-        fallBackOn(group);
+        addFallbacks(group);
         return group;
     }
 
-    public void fallBackOn(AdminApi.Group group) {
-        http.fallBackOn(
+    public void addFallbacks(AdminApi.Group group) {
+        http.addFallbacks(
                 group.controllers().stream().map(member -> member.address()).toList());
     }
 

@@ -33,7 +33,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Adds controllers to try if the earlier ones are unreachable. */
-    public void fallBackOn(List<String> addresses) {
+    public void addFallbacks(List<String> addresses) {
         controllers.addAll(addresses);
     }
 

@@ -22,13 +22,13 @@ final class AdminBootstrap {
     private static final int PASSWORD_CHARS = 20;
 
     private final ClusterPlan plan;
-    private final SecurityFiles directory;
+    private final SecurityFiles securityFiles;
     private volatile @Nullable String password;
     private boolean isRequired;
 
-    AdminBootstrap(ClusterPlan plan, SecurityFiles directory) {
+    AdminBootstrap(ClusterPlan plan, SecurityFiles securityFiles) {
         this.plan = plan;
-        this.directory = directory;
+        this.securityFiles = securityFiles;
     }
 
     /** Returns the password if it was generated during this run. It is not stored anywhere. */
@@ -42,11 +42,11 @@ final class AdminBootstrap {
      * @return the unmet conditions; empty once the cluster is secured
      */
     List<String> advance() {
-        if (!plan.secure() || directory.isAuthenticationRequired()) {
+        if (!plan.secure() || securityFiles.isAuthenticationRequired()) {
             return List.of();
         }
-        try (AdminClient cluster =
-                new AdminClient(new ClusterClient(plan.controllerAddresses(), REQUEST_TIMEOUT, directory.trust()))) {
+        try (AdminClient cluster = new AdminClient(
+                new ClusterClient(plan.controllerAddresses(), REQUEST_TIMEOUT, securityFiles.connectionSecurity()))) {
             if (password == null) {
                 password = createAdministrator(cluster);
             }
@@ -57,11 +57,11 @@ final class AdminBootstrap {
                         AdminApi.Settings.class);
                 isRequired = true;
             }
-            List<String> open = unsecuredWorkers();
-            if (!open.isEmpty()) {
-                return List.of("authentication is not required yet on " + String.join(", ", open));
+            List<String> unsecured = unsecuredWorkers();
+            if (!unsecured.isEmpty()) {
+                return List.of("authentication is not required yet on " + String.join(", ", unsecured));
             }
-            directory.markAuthenticationRequired();
+            securityFiles.markAuthenticationRequired();
             return List.of();
         } catch (RequestFailedException | CommandFailedException | IOException notYet) {
             return List.of("authentication is not required yet (" + notYet.getMessage() + ")");
@@ -71,7 +71,7 @@ final class AdminBootstrap {
     /** Returns the workers that have not yet received the setting, which arrives in a heartbeat response. */
     private List<String> unsecuredWorkers() {
         ConnectionSecurity anonymous = ConnectionSecurity.of(
-                Optional.of(CaCertificates.trusted(directory.caCertificate())), Optional.empty(), List.of());
+                Optional.of(CaCertificates.trusted(securityFiles.caCertificate())), Optional.empty(), List.of());
         try (Http http = new Http(anonymous)) {
             return plan.nodes().stream()
                     .filter(NodePlan::isWorker)
@@ -90,7 +90,7 @@ final class AdminBootstrap {
         cluster.put(
                 "/admin/users", user, new AdminApi.UserUpdate(Optional.of(List.of("admin")), Optional.of(generated)));
         AdminApi.CreateToken request = new AdminApi.CreateToken(user, Optional.of(AdminApi.CreateToken.MAX_DAYS));
-        directory.saveToken(cluster.post("/admin/tokens", request, AdminApi.CreatedToken.class)
+        securityFiles.saveToken(cluster.post("/admin/tokens", request, AdminApi.CreatedToken.class)
                 .token());
         return generated;
     }

@@ -43,7 +43,7 @@ public final class ClusterDirectory {
         return root.resolve("control.json");
     }
 
-    public SecurityFiles secure() {
+    public SecurityFiles securityFiles() {
         return new SecurityFiles(root);
     }
 

@@ -15,23 +15,23 @@ final class ReadinessCheck {
 
     private final Http http;
     private final ClusterPlan plan;
-    private final Supplier<List<String>> securing;
+    private final Supplier<List<String>> securitySetup;
 
     /** Set once the cluster has served. Securing it makes the controllers reject the anonymous checks of this class. */
     private boolean served;
 
-    /** @param securing advances the security setup once the cluster is serving, and returns its unmet conditions */
-    ReadinessCheck(Http http, ClusterPlan plan, Supplier<List<String>> securing) {
+    /** @param securitySetup advances the security setup once the cluster is serving, and returns its unmet conditions */
+    ReadinessCheck(Http http, ClusterPlan plan, Supplier<List<String>> securitySetup) {
         this.http = http;
         this.plan = plan;
-        this.securing = securing;
+        this.securitySetup = securitySetup;
     }
 
     /** Returns the unmet conditions; empty when the cluster is ready. */
     List<String> unmetConditions() {
         List<String> unmet = served ? List.of() : unmetServingConditions();
         served = unmet.isEmpty();
-        return served ? securing.get() : unmet;
+        return served ? securitySetup.get() : unmet;
     }
 
     private List<String> unmetServingConditions() {

@@ -37,11 +37,11 @@ public final class RunningCluster {
     private final ClusterDirectory directory;
     private final ClusterDirectory.Lock lock;
     private final ClusterPlan plan;
-    private final ConnectionSecurity trust;
+    private final ConnectionSecurity security;
     private final boolean processes;
     private final Events events;
     private final NodeFactory factory;
-    private final AdminBootstrap administrator;
+    private final AdminBootstrap adminBootstrap;
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private final CountDownLatch shutdown = new CountDownLatch(1);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
@@ -62,19 +62,19 @@ public final class RunningCluster {
             ClusterDirectory directory,
             ClusterDirectory.Lock lock,
             ClusterPlan plan,
-            ConnectionSecurity trust,
+            ConnectionSecurity security,
             boolean processes,
             Events events) {
         this.directory = directory;
         this.lock = lock;
         this.plan = plan;
-        this.trust = trust;
+        this.security = security;
         this.processes = processes;
         this.events = events;
         this.factory = processes
                 ? new ChildNodeFactory()
                 : new EmbeddedNodeFactory(plan.nodes().size());
-        this.administrator = new AdminBootstrap(plan, directory.secure());
+        this.adminBootstrap = new AdminBootstrap(plan, directory.securityFiles());
     }
 
     /**
@@ -96,10 +96,10 @@ public final class RunningCluster {
                             before -> before.port() != plan.port() || before.secure() != plan.secure())
                     .isPresent();
             checkNoConflicts(directory, plan, processes, changes);
-            ConnectionSecurity trust =
+            ConnectionSecurity security =
                     plan.secure() ? issueCertificates(directory, existing, plan) : ConnectionSecurity.DEFAULT;
             directory.save(plan);
-            cluster = new RunningCluster(directory, lock, plan, trust, processes, events);
+            cluster = new RunningCluster(directory, lock, plan, security, processes, events);
             return cluster;
         } catch (IOException e) {
             throw unusable(directory, e);
@@ -115,8 +115,8 @@ public final class RunningCluster {
             throws CommandFailedException {
         boolean sameNames = existing.filter(before -> before.hostNames().equals(plan.hostNames()))
                 .isPresent();
-        directory.secure().issueCertificates(plan, !sameNames);
-        return directory.secure().trust();
+        directory.securityFiles().issueCertificates(plan, !sameNames);
+        return directory.securityFiles().connectionSecurity();
     }
 
     private static void checkNoConflicts(
@@ -158,7 +158,7 @@ public final class RunningCluster {
                 if (!processes) {
                     nodeDirectory.removeProcessFiles();
                 }
-                nodes.put(node.id(), factory.create(plan, node, nodeDirectory, this::ended));
+                nodes.put(node.id(), factory.create(plan, node, nodeDirectory, this::onNodeExit));
             }
             startAll();
             openControl();
@@ -217,7 +217,7 @@ public final class RunningCluster {
         }
     }
 
-    private void ended(Node node, String line) {
+    private void onNodeExit(Node node, String line) {
         if (stopped.get()) {
             return;
         }
@@ -235,26 +235,26 @@ public final class RunningCluster {
      * @return the conditions still unmet at the timeout; empty if the cluster is ready
      */
     public List<String> awaitReady(Duration timeout) {
-        try (Http http = new Http(trust)) {
-            ReadinessCheck readiness = new ReadinessCheck(http, plan, administrator::advance);
+        try (Http http = new Http(security)) {
+            ReadinessCheck readiness = new ReadinessCheck(http, plan, adminBootstrap::advance);
             long deadlineNanos = System.nanoTime() + timeout.toNanos();
             long polledNanos = System.nanoTime();
-            List<String> missing = readiness.unmetConditions();
-            while (!missing.isEmpty() && System.nanoTime() < deadlineNanos && !ended(pauseSince(polledNanos))) {
+            List<String> unmet = readiness.unmetConditions();
+            while (!unmet.isEmpty() && System.nanoTime() < deadlineNanos && !awaitShutdown(pauseSince(polledNanos))) {
                 polledNanos = System.nanoTime();
-                missing = readiness.unmetConditions();
+                unmet = readiness.unmetConditions();
             }
-            if (missing.isEmpty()) {
+            if (unmet.isEmpty()) {
                 markReady();
             }
-            return missing;
+            return unmet;
         }
     }
 
     /** With thousands of partitions a readiness query is expensive, so the pause grows with its duration. */
     private static Duration pauseSince(long polledNanos) {
-        Duration share = Duration.ofNanos(System.nanoTime() - polledNanos).multipliedBy(POLL_BACKOFF_FACTOR);
-        return share.compareTo(READY_POLL) > 0 ? share : READY_POLL;
+        Duration backoff = Duration.ofNanos(System.nanoTime() - polledNanos).multipliedBy(POLL_BACKOFF_FACTOR);
+        return backoff.compareTo(READY_POLL) > 0 ? backoff : READY_POLL;
     }
 
     private void markReady() {
@@ -269,7 +269,7 @@ public final class RunningCluster {
     }
 
     /** Waits up to the timeout and returns whether the cluster must shut down. */
-    public boolean ended(Duration timeout) {
+    public boolean awaitShutdown(Duration timeout) {
         try {
             return shutdown.await(timeout.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -285,7 +285,7 @@ public final class RunningCluster {
 
     /** Returns the administrator's password if this startup created the user. It is not stored anywhere. */
     public Optional<String> newPassword() {
-        return administrator.password();
+        return adminBootstrap.password();
     }
 
     public ClusterPlan plan() {

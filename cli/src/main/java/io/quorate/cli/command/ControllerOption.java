@@ -51,10 +51,10 @@ public final class ControllerOption {
     private @Nullable Path credentials;
 
     /** Selects a second cluster, which a command identifies with its own options. */
-    public static ControllerOption of(String controllers, @Nullable Path authority, @Nullable Path credentials) {
+    public static ControllerOption of(String controllers, @Nullable Path caFile, @Nullable Path credentials) {
         ControllerOption other = new ControllerOption();
         other.controllers = controllers;
-        other.caFile = authority;
+        other.caFile = caFile;
         other.credentials = credentials;
         return other;
     }
@@ -62,13 +62,13 @@ public final class ControllerOption {
     public ClusterClient client() throws InvalidSettingsException, CommandFailedException {
         List<String> controllers = addresses();
         try {
-            ConnectionSecurity trust = ConnectionSecurity.of(
+            ConnectionSecurity security = ConnectionSecurity.of(
                     caFile().map(CaCertificates::trusted),
                     credentialsFile().map(CredentialsFile::credentials),
                     controllers.stream()
                             .flatMap(url -> Address.parse(url).stream())
                             .toList());
-            return new ClusterClient(controllers, REQUEST_TIMEOUT, trust);
+            return new ClusterClient(controllers, REQUEST_TIMEOUT, security);
         } catch (IllegalArgumentException unusable) {
             throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
         }

@@ -28,13 +28,13 @@ public abstract class RemoteCommand implements Callable<Integer> {
         try {
             execute(controller, output);
             return ExitCode.OK;
-        } catch (RequestFailedException refused) {
+        } catch (RequestFailedException failure) {
             if (output.isJson()) {
-                output.print("", refused.json());
+                output.print("", failure.json());
             } else {
-                output.note((refused.isUnknown() ? "Unknown outcome: " : "") + refused.getMessage());
+                output.note((failure.isUnknown() ? "Unknown outcome: " : "") + failure.getMessage());
             }
-            return refused.exitCode();
+            return failure.exitCode();
         }
     }
 }

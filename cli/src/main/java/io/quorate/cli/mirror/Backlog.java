@@ -22,12 +22,12 @@ final class Backlog {
     static final int MAX_KEYS = 50_000;
 
     /** A healthy watch sends a heartbeat every five seconds. */
-    private static final long SILENCE_MILLIS = 7_000;
+    private static final long HEARTBEAT_TIMEOUT_MILLIS = 7_000;
 
     private final LongSupplier clockMillis;
     private final SequencedMap<Bytes, Long> keys = new LinkedHashMap<>();
     private final Map<Side, Long> comparisons = new EnumMap<>(Side.class);
-    private final Map<Side, Long> onWatchEvent = new EnumMap<>(Side.class);
+    private final Map<Side, Long> lastEventMillis = new EnumMap<>(Side.class);
     private final Set<Side> watched = EnumSet.noneOf(Side.class);
     private long inProgressSinceMillis = Long.MAX_VALUE;
 
@@ -36,17 +36,17 @@ final class Backlog {
 
     Backlog(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
-        Stream.of(Side.values()).forEach(side -> onWatchEvent.put(side, clockMillis.getAsLong()));
+        Stream.of(Side.values()).forEach(side -> lastEventMillis.put(side, clockMillis.getAsLong()));
     }
 
     /** Records a watch event. The first event of a watch queues a full comparison, which finds earlier changes. */
     synchronized void onWatchEvent(Side side, Optional<Bytes> changed) {
         long now = clockMillis.getAsLong();
-        long last = Objects.requireNonNull(onWatchEvent.put(side, now));
+        long last = Objects.requireNonNull(lastEventMillis.put(side, now));
         if (watched.add(side) || (changed.isPresent() && keys.size() >= MAX_KEYS)) {
             comparisons.putIfAbsent(side, last);
         } else {
-            changed.ifPresent(key -> keys.putIfAbsent(key, now - last > SILENCE_MILLIS ? last : now));
+            changed.ifPresent(key -> keys.putIfAbsent(key, now - last > HEARTBEAT_TIMEOUT_MILLIS ? last : now));
         }
         notifyAll();
     }
@@ -85,8 +85,8 @@ final class Backlog {
     /** Returns the age of the oldest change that may not have been replicated; 0 only if there is none. */
     synchronized long lagMillis() {
         long now = clockMillis.getAsLong();
-        long oldest = onWatchEvent.entrySet().stream()
-                .filter(last -> !watched.contains(last.getKey()) || now - last.getValue() > SILENCE_MILLIS)
+        long oldest = lastEventMillis.entrySet().stream()
+                .filter(last -> !watched.contains(last.getKey()) || now - last.getValue() > HEARTBEAT_TIMEOUT_MILLIS)
                 .map(Map.Entry::getValue)
                 .reduce(oldestMillis(), Math::min);
         return oldest == Long.MAX_VALUE ? 0 : Math.max(1, now - oldest);

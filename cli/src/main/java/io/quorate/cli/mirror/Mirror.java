@@ -37,7 +37,7 @@ public final class Mirror {
     private final Backlog backlog = new Backlog(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private final CompletableFuture<RequestFailedException> stopped = new CompletableFuture<>();
 
-    private volatile String trouble = "";
+    private volatile String lastError = "";
 
     /**
      * The progress of a mirror.
@@ -57,7 +57,7 @@ public final class Mirror {
 
     public Status status() {
         long lagMillis = backlog.lagMillis();
-        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : trouble);
+        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : lastError);
     }
 
     /** Starts the threads. The future completes with the cause if the mirror stops. */
@@ -96,7 +96,7 @@ public final class Mirror {
                 Backlog.Work work = backlog.take(ROUND_KEYS);
                 round(work.keys());
                 work.sides().forEach(this::compare);
-                trouble = "";
+                lastError = "";
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -158,7 +158,7 @@ public final class Mirror {
     private void pauseOrStop(RequestFailedException failure) {
         if (failure.isRetryable()) {
             // Strips the advice after the cause, since the mirror retries by itself.
-            trouble = String.valueOf(failure.getMessage()).replaceFirst("\\): [^)]*$", ")");
+            lastError = String.valueOf(failure.getMessage()).replaceFirst("\\): [^)]*$", ")");
             Pause.millis(PAUSE_MILLIS);
         } else {
             stopped.complete(failure);

@@ -34,8 +34,8 @@ public final class EmbeddedController implements Node {
         return running != null && running.isOpen();
     }
 
-    private String scrape(ControllerMetrics figures) {
-        meters.update(figures);
+    private String scrape(ControllerMetrics metrics) {
+        meters.update(metrics);
         return telemetry.scrape();
     }
 

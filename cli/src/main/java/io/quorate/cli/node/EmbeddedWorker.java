@@ -36,7 +36,7 @@ public final class EmbeddedWorker implements Node {
         this.options = options;
         this.listener = listener;
         this.restart = DiskFullRestart.on(options.dataDir());
-        WorkerMeters.bind(telemetry.registry(), this::figures);
+        WorkerMeters.bind(telemetry.registry(), this::stats);
         options.encryption().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
         telemetry.open(this::isOpen);
     }
@@ -50,7 +50,7 @@ public final class EmbeddedWorker implements Node {
         return new WorkerMetering(telemetry::scrape, telemetry::recordRequest, telemetry::recordCommand);
     }
 
-    private WorkerStats figures() {
+    private WorkerStats stats() {
         WorkerNode running = node;
         return running == null ? WorkerStats.NONE : running.stats();
     }
@@ -64,10 +64,10 @@ public final class EmbeddedWorker implements Node {
     @Override
     public synchronized void start() throws StartupException {
         AtomicBoolean once = new AtomicBoolean();
-        node = WorkerNode.start(vertx, options, metering(), end -> {
+        node = WorkerNode.start(vertx, options, metering(), failure -> {
             if (once.compareAndSet(false, true)) {
                 // Runs on another thread, because stopping waits for the event loop that reported the exit.
-                Thread.ofVirtual().name("end-of-worker").start(() -> onExit(end));
+                Thread.ofVirtual().name("end-of-worker").start(() -> onExit(failure));
             }
         });
         restart.cancel();
@@ -79,32 +79,32 @@ public final class EmbeddedWorker implements Node {
         }
     }
 
-    private synchronized void onExit(WorkerFailure end) {
+    private synchronized void onExit(WorkerFailure failure) {
         WorkerNode running = node;
         if (running == null) {
             return;
         }
-        switch (end) {
+        switch (failure) {
             case WorkerFailure.Rejected rejected -> {
                 running.abort();
                 reportExit(rejected.message());
             }
-            case WorkerFailure.Fatal broken -> {
+            case WorkerFailure.Fatal fatal -> {
                 running.abort();
-                if (broken.isRestartable()) {
-                    startAgain();
-                } else if (restart.isDiskFull(broken.message())) {
+                if (fatal.isRestartable()) {
+                    restartNow();
+                } else if (restart.isDiskFull(fatal.message())) {
                     node = null;
                     restart.schedule(running.id(), this::restartIfPending);
                 } else {
-                    reportExit(broken.message());
+                    reportExit(fatal.message());
                 }
             }
             case WorkerFailure.StaleDisk staleDisk -> restartWithEmptyDisk(running, staleDisk);
         }
     }
 
-    private void startAgain() {
+    private void restartNow() {
         try {
             start();
         } catch (StartupException e) {
@@ -121,7 +121,7 @@ public final class EmbeddedWorker implements Node {
         LOG.warn("{} Quarantining the stale data and restarting with an empty data directory", staleDisk.message());
         try {
             running.quarantineDisk();
-            startAgain();
+            restartNow();
         } catch (IOException e) {
             reportExit("Could not quarantine the stale data in " + options.dataDir() + " (" + e.getMessage()
                     + "). Move the directory away and restart the worker.");

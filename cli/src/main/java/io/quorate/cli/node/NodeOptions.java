@@ -115,14 +115,14 @@ public final class NodeOptions {
     /**
      * Loads the certificate from {@code TLS_DIR/<id>} if that directory exists, otherwise from TLS_DIR.
      *
-     * @param announcedHost the host that the node advertises if ADDRESS is not set
+     * @param advertisedHost the host that the node advertises if ADDRESS is not set
      */
-    private Optional<NodeTls> encryption(Optional<String> id, Optional<String> announcedHost)
+    private Optional<NodeTls> encryption(Optional<String> id, Optional<String> advertisedHost)
             throws InvalidSettingsException {
         Optional<Path> all = settings.given(Setting.TLS_DIR).map(Path::of);
         Optional<Path> directory = all.map(
                 shared -> id.map(shared::resolve).filter(Files::isDirectory).orElse(shared));
-        Optional<String> host = settings.given(Setting.ADDRESS).map(Urls::host).or(() -> announcedHost);
+        Optional<String> host = settings.given(Setting.ADDRESS).map(Urls::host).or(() -> advertisedHost);
         try {
             return directory.isEmpty() ? Optional.empty() : Optional.of(NodeTls.with(directory.get(), host));
         } catch (InvalidCertificateException unusable) {

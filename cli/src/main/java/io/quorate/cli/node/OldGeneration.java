@@ -11,7 +11,7 @@ import javax.management.NotificationEmitter;
  * the heap reaches its maximum size, which wastes gigabytes on a large machine.
  */
 public final class OldGeneration {
-    private static final String SERIAL_COLLECTORS_POOL = "Tenured Gen";
+    private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
     private static final long MIN_GROWTH_BYTES = 32L << 20;
 
     /** Above this size a full collection takes about a second, so its timing is left to the JVM. */
@@ -22,7 +22,7 @@ public final class OldGeneration {
     /** Starts monitoring this process. Has no effect with other collectors. */
     public static void collectEarly() {
         ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getName().equals(SERIAL_COLLECTORS_POOL))
+                .filter(pool -> pool.getName().equals(SERIAL_OLD_GENERATION))
                 .forEach(OldGeneration::monitor);
     }
 

@@ -74,18 +74,18 @@ final class EtcdOrConsulSource implements RecordSource {
                 }
                 Optional<String> error = accept(token);
                 if (error.isPresent()) {
-                    return broken(error.get());
+                    return fatal(error.get());
                 }
             }
             return Optional.of(buffered.remove());
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
         } catch (JacksonException malformed) {
-            return broken("invalid or truncated JSON: " + MalformedJsonException.reason(malformed));
+            return fatal("invalid or truncated JSON: " + MalformedJsonException.reason(malformed));
         }
     }
 
-    private Optional<Entry> broken(String reason) {
+    private Optional<Entry> fatal(String reason) {
         return Optional.of(new Entry("entry " + (number - buffered.size() + 1), new ParseResult.Fatal(reason)));
     }
 

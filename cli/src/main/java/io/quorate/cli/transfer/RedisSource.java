@@ -94,9 +94,9 @@ final class RedisSource implements RecordSource {
             return value == null
                     ? new ParseResult.Blank()
                     : ParseResult.of(key, Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
-        } catch (JedisDataException refused) {
-            if (!String.valueOf(refused.getMessage()).startsWith("WRONGTYPE")) {
-                throw refused;
+        } catch (JedisDataException error) {
+            if (!String.valueOf(error.getMessage()).startsWith("WRONGTYPE")) {
+                throw error;
             }
             return collection(key, expiresMillis);
         }

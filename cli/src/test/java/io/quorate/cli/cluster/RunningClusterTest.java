@@ -54,7 +54,7 @@ class RunningClusterTest {
                     .hasMessageContaining("already");
 
             Thread.ofPlatform().start(() -> {
-                if (cluster.ended(LIMIT)) {
+                if (cluster.awaitShutdown(LIMIT)) {
                     cluster.stopAll();
                 }
             });

@@ -42,7 +42,7 @@ class SecurityFilesTest {
     @Test
     void everyNodeGetsACertificateAndItsPath() throws Exception {
         ClusterPlan plan = plan(Map.of("HOST", "::1", "ALLOWED_HOSTS", "db.example.com"));
-        new ClusterDirectory(root).secure().issueCertificates(plan, false);
+        new ClusterDirectory(root).securityFiles().issueCertificates(plan, false);
 
         assertThat(Subject.of(certificate("c1"))).contains(new Subject(Subject.Kind.CONTROLLER, "c1"));
         assertThat(Subject.of(certificate("w2"))).contains(new Subject(Subject.Kind.WORKER, "w2"));
@@ -58,7 +58,7 @@ class SecurityFilesTest {
 
     @Test
     void certificatesAreReusedUntilTheyAgeOrTheHostNamesChange() throws Exception {
-        SecurityFiles directory = new ClusterDirectory(root).secure();
+        SecurityFiles directory = new ClusterDirectory(root).securityFiles();
         directory.issueCertificates(plan(Map.of()), false);
         List<X509Certificate> first = List.of(certificate("w1"), certificate("w2"));
 

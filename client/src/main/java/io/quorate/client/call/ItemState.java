@@ -61,7 +61,7 @@ sealed interface ItemState {
         @Override
         public void onLost(String detail) {
             if (!recorded) {
-                state.open(detail);
+                state.onInDoubt(detail);
                 result = Optional.empty();
             }
         }

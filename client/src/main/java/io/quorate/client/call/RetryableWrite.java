@@ -54,7 +54,7 @@ final class RetryableWrite<T> implements Retryable<T> {
     /** Creates a write that an earlier call may already have applied. */
     static RetryableWrite<WriteResult> resent(WireRequest plain, String writeId) {
         RetryableWrite<WriteResult> write = of(plain, writeId);
-        write.state.open(EARLIER);
+        write.state.onInDoubt(EARLIER);
         return write;
     }
 
@@ -62,7 +62,7 @@ final class RetryableWrite<T> implements Retryable<T> {
     static RetryableWrite<AtomicResult> atomicResent(
             WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
         RetryableWrite<AtomicResult> write = atomic(request, commands, idempotencyKey, clockMillis);
-        write.state.open(EARLIER);
+        write.state.onInDoubt(EARLIER);
         return write;
     }
 
@@ -94,9 +94,9 @@ final class RetryableWrite<T> implements Retryable<T> {
         if (reply instanceof WireReply.NotSent notSent) {
             state.onNotSent(notSent.detail());
         } else if (reply instanceof WireReply.Lost lost) {
-            state.open(lost.detail());
+            state.onInDoubt(lost.detail());
         } else if (reply instanceof WireReply.TooLarge tooLarge) {
-            state.open("the response to the write exceeds " + tooLarge.limitBytes() + " bytes");
+            state.onInDoubt("the response to the write exceeds " + tooLarge.limitBytes() + " bytes");
         }
         return Optional.empty();
     }

@@ -95,15 +95,15 @@ final class SessionWrites {
             if (id instanceof WriteId.Unavailable unavailable) {
                 return new WriteResult.NotApplied(unavailable.why());
             }
-            SessionSequence.Slot number = ((WriteId.InSession) id).slot();
-            WriteResult result = send(key, request, number.writeId(), deadline);
-            number.complete(result);
-            if (!(result instanceof WriteResult.NotApplied refused
-                    && refused.why().is(Problem.SESSION_ENDED))) {
+            SessionSequence.Slot slot = ((WriteId.InSession) id).slot();
+            WriteResult result = send(key, request, slot.writeId(), deadline);
+            slot.complete(result);
+            if (!(result instanceof WriteResult.NotApplied rejected
+                    && rejected.why().is(Problem.SESSION_ENDED))) {
                 return result;
             }
-            number.session().retire();
-            ended = refused.why();
+            slot.session().retire();
+            ended = rejected.why();
         }
         return new WriteResult.NotApplied(ended);
     }
@@ -114,10 +114,10 @@ final class SessionWrites {
 
     private WriteId allocateId(Bytes key, Deadline deadline) {
         try {
-            OptionalInt number = enabled && !unsupported ? router.partition(key, deadline) : OptionalInt.empty();
-            return number.isPresent()
+            OptionalInt partition = enabled && !unsupported ? router.partition(key, deadline) : OptionalInt.empty();
+            return partition.isPresent()
                     ? allocateInSession(
-                            key, partitions.computeIfAbsent(number.getAsInt(), any -> new Partition()), deadline)
+                            key, partitions.computeIfAbsent(partition.getAsInt(), any -> new Partition()), deadline)
                     : new WriteId.RandomKey();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -126,16 +126,16 @@ final class SessionWrites {
     }
 
     private WriteId allocateInSession(Bytes key, Partition partition, Deadline deadline) throws InterruptedException {
-        Optional<SessionSequence.Slot> number = partition.next(timing.nanoTime());
-        if (number.isPresent()) {
-            return new WriteId.InSession(number.get());
+        Optional<SessionSequence.Slot> slot = partition.next(timing.nanoTime());
+        if (slot.isPresent()) {
+            return new WriteId.InSession(slot.get());
         }
         if (!partition.opening.tryLock(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
             return new WriteId.Unavailable(Refusal.unreached("A session for the write was not opened in time."));
         }
         try {
-            number = partition.next(timing.nanoTime());
-            return number.isPresent() ? new WriteId.InSession(number.get()) : openSession(key, partition, deadline);
+            slot = partition.next(timing.nanoTime());
+            return slot.isPresent() ? new WriteId.InSession(slot.get()) : openSession(key, partition, deadline);
         } finally {
             partition.opening.unlock();
         }

@@ -16,7 +16,7 @@ final class WriteState<T> {
     private final String idempotencyKey;
     private final Function<Refusal, T> notApplied;
     private final BiFunction<String, String, T> unknown;
-    private @Nullable String open;
+    private @Nullable String inDoubt;
     private @Nullable Refusal last;
 
     /**
@@ -36,31 +36,31 @@ final class WriteState<T> {
     }
 
     /** Records that an attempt may have been accepted. */
-    void open(String detail) {
-        open = detail;
+    void onInDoubt(String detail) {
+        inDoubt = detail;
     }
 
     /** Handles a reply. Returns the result, or empty if another attempt is needed. */
     Optional<T> onReply(WriteReply<T> reply) {
-        if (reply instanceof WriteReply.Final<T> decided) {
-            return Optional.of(decided.result());
+        if (reply instanceof WriteReply.Final<T> done) {
+            return Optional.of(done.result());
         }
-        if (reply instanceof WriteReply.SessionExpired<T> forgotten) {
-            String sentence = "The outcome of the write can no longer be determined: " + forgotten.detail();
+        if (reply instanceof WriteReply.SessionExpired<T> expired) {
+            String sentence = "The outcome of the write can no longer be determined: " + expired.detail();
             return Optional.of(unknown.apply(idempotencyKey, sentence));
         }
-        if (reply instanceof WriteReply.Rejected<T> refused) {
-            last = refused.why();
+        if (reply instanceof WriteReply.Rejected<T> rejected) {
+            last = rejected.why();
             return last.retryable() ? Optional.empty() : Optional.of(finalResult());
         }
-        open(((WriteReply.InDoubt<T>) reply).detail());
+        onInDoubt(((WriteReply.InDoubt<T>) reply).detail());
         return Optional.empty();
     }
 
     /** Returns the result when there are no more attempts. */
     T finalResult() {
-        if (open != null) {
-            return unknown.apply(idempotencyKey, unknown(open));
+        if (inDoubt != null) {
+            return unknown.apply(idempotencyKey, unknown(inDoubt));
         }
         return notApplied.apply(last == null ? Refusal.unreached(ReadState.NO_TIME) : last);
     }

@@ -54,7 +54,7 @@ public record ConnectionSecurity(
     public HttpRequest.Builder request(String address, String target) {
         String url = forceTls ? address.replaceFirst("^(?i)http:", "https:") : address;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + target));
-        credentials.ifPresent(shown -> request.header("Authorization", shown.header()));
+        credentials.ifPresent(given -> request.header("Authorization", given.header()));
         return request;
     }
 }

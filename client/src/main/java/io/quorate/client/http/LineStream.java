@@ -19,9 +19,9 @@ public interface LineStream extends AutoCloseable {
     /**
      * Blocks until the next line arrives.
      *
-     * @param silenceMillis the idle timeout, after which the stream counts as ended
+     * @param idleTimeoutMillis the idle timeout, after which the stream counts as ended
      */
-    Line next(long silenceMillis) throws InterruptedException;
+    Line next(long idleTimeoutMillis) throws InterruptedException;
 
     /** Closes the connection. A blocked reader receives {@link Line.Ended}. */
     @Override

@@ -21,7 +21,7 @@ final class StreamedLines implements LineStream {
     }
 
     @Override
-    public Line next(long silenceMillis) throws InterruptedException {
+    public Line next(long idleTimeoutMillis) throws InterruptedException {
         while (true) {
             while (!arrived.isEmpty()) {
                 Optional<Line> line = readLine(arrived.getFirst());
@@ -30,9 +30,9 @@ final class StreamedLines implements LineStream {
                 }
                 arrived.removeFirst();
             }
-            Optional<Chunk> chunk = body.next(silenceMillis);
+            Optional<Chunk> chunk = body.next(idleTimeoutMillis);
             if (chunk.isEmpty()) {
-                return new Line.Ended("no data was received for " + silenceMillis + " ms");
+                return new Line.Ended("no data was received for " + idleTimeoutMillis + " ms");
             }
             if (chunk.get() instanceof Chunk.End end) {
                 return new Line.Ended(end.detail());

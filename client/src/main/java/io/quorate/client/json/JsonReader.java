@@ -32,7 +32,7 @@ public final class JsonReader {
     public static Optional<Json> read(Bytes bytes) {
         return bytes.asUtf8().flatMap(text -> {
             try {
-                return Optional.of(new JsonReader(text).whole());
+                return Optional.of(new JsonReader(text).document());
             } catch (MalformedException malformed) {
                 return Optional.empty();
             }
@@ -46,7 +46,7 @@ public final class JsonReader {
         }
     }
 
-    private Json whole() throws MalformedException {
+    private Json document() throws MalformedException {
         Json value = value(0);
         skipSpace();
         require(at == text.length());
@@ -59,9 +59,9 @@ public final class JsonReader {
             case '{' -> members(depth + 1);
             case '[' -> elements(depth + 1);
             case '"' -> new Json.Text(string());
-            case 't' -> word("true", new Json.Bool(true));
-            case 'f' -> word("false", new Json.Bool(false));
-            case 'n' -> word("null", new Json.Null());
+            case 't' -> literal("true", new Json.Bool(true));
+            case 'f' -> literal("false", new Json.Bool(false));
+            case 'n' -> literal("null", new Json.Null());
             default -> number();
         };
     }
@@ -98,10 +98,10 @@ public final class JsonReader {
         return new Json.Elements(elements);
     }
 
-    private Json word(String word, Json meaning) throws MalformedException {
-        require(text.startsWith(word, at));
-        at += word.length();
-        return meaning;
+    private Json literal(String literal, Json value) throws MalformedException {
+        require(text.startsWith(literal, at));
+        at += literal.length();
+        return value;
     }
 
     private Json number() throws MalformedException {
@@ -129,7 +129,7 @@ public final class JsonReader {
         }
         unescaped.append(text, from, at);
         at++;
-        return whole(unescaped);
+        return wellFormed(unescaped);
     }
 
     private char escaped() throws MalformedException {
@@ -159,7 +159,7 @@ public final class JsonReader {
         return (char) value;
     }
 
-    private static String whole(StringBuilder unescaped) throws MalformedException {
+    private static String wellFormed(StringBuilder unescaped) throws MalformedException {
         for (int i = 0; i < unescaped.length(); i++) {
             if (Character.isSurrogate(unescaped.charAt(i))) {
                 require(Character.isSupplementaryCodePoint(unescaped.codePointAt(i)));
@@ -169,9 +169,9 @@ public final class JsonReader {
         return unescaped.toString();
     }
 
-    private boolean skipSpaceAnd(char wanted) throws MalformedException {
+    private boolean skipSpaceAnd(char expected) throws MalformedException {
         skipSpace();
-        if (peek() != wanted) {
+        if (peek() != expected) {
             return false;
         }
         at++;

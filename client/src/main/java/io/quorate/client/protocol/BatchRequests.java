@@ -119,7 +119,7 @@ public final class BatchRequests {
             append(json, "value", KeyRequests.text(value));
         } else {
             append(json, "value", value.bytes());
-            append(json, "contentType", KeyRequests.storable(value.contentType()));
+            append(json, "contentType", KeyRequests.normalizedContentType(value.contentType()));
         }
     }
 

@@ -24,14 +24,14 @@ final class ExplanationReader {
         return new Explanation(
                 json.text("takenBy").orElseThrow(),
                 json.text("leader").orElseThrow(),
-                (int) micros(json, "partition"),
-                new Revision(Math.max(0, micros(json, "term")), Math.max(0, micros(json, "index"))),
-                (int) micros(json, "quorum"),
-                micros(json, "arrivedMicros"),
-                micros(json, "appendedMicros"),
-                micros(json, "committedMicros"),
-                micros(json, "answeredMicros"),
-                micros(json, "explainedMicros"),
+                (int) number(json, "partition"),
+                new Revision(Math.max(0, number(json, "term")), Math.max(0, number(json, "index"))),
+                (int) number(json, "quorum"),
+                number(json, "arrivedMicros"),
+                number(json, "appendedMicros"),
+                number(json, "committedMicros"),
+                number(json, "answeredMicros"),
+                number(json, "explainedMicros"),
                 json.elements("replicas").stream()
                         .map(ExplanationReader::replica)
                         .toList());
@@ -46,7 +46,7 @@ final class ExplanationReader {
                 replica.number("appliedMicros"));
     }
 
-    private static long micros(Json json, String name) {
+    private static long number(Json json, String name) {
         return json.number(name).orElse(0);
     }
 }

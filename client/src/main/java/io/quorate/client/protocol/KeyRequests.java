@@ -127,7 +127,7 @@ public final class KeyRequests {
             Bytes body = Bytes.utf8("{\"value\":" + Json.quoted(text(value)) + "}");
             return new WireRequest("PUT", path + (ttl.isEmpty() ? "" : "?" + ttl), headers, Optional.of(body));
         }
-        headers.put(Header.CONTENT_TYPE, storable(value.contentType()));
+        headers.put(Header.CONTENT_TYPE, normalizedContentType(value.contentType()));
         String query = "?raw=true" + (ttl.isEmpty() ? "" : "&" + ttl);
         return new WireRequest("PUT", path + query, headers, Optional.of(value.bytes()));
     }
@@ -140,7 +140,7 @@ public final class KeyRequests {
     }
 
     /** Normalizes a content type in the same way as the cluster. */
-    static String storable(String contentType) {
+    static String normalizedContentType(String contentType) {
         if (!Value.isStorableType(contentType)) {
             throw new IllegalArgumentException("a content type must have at most " + Limits.MAX_CONTENT_TYPE_BYTES
                     + " printable ASCII characters");

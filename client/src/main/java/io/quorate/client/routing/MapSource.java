@@ -27,7 +27,7 @@ final class MapSource {
     /** How long a penalized address is tried last. Otherwise, unreachable hosts would use up the deadline. */
     static final long PENALTY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final WireRequest WHOLE_MAP = WireRequest.get("/map");
+    private static final WireRequest MAP_REQUEST = WireRequest.get("/map");
 
     private final Transport transport;
     private final CallTiming timing;
@@ -88,7 +88,7 @@ final class MapSource {
     }
 
     private Fetched table(Address address, long timeoutMillis) throws InterruptedException {
-        WireReply reply = transport.send(address, WHOLE_MAP, timeoutMillis, maxMapBytes);
+        WireReply reply = transport.send(address, MAP_REQUEST, timeoutMillis, maxMapBytes);
         if (reply instanceof WireReply.Response response) {
             return response.isSuccess() ? table(address, response) : rejected(address, response);
         }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResumingWatch implements AutoCloseable {
     /** The idle timeout of a connection. A worker sends a heartbeat every five seconds. */
-    static final long SILENCE_MILLIS = 15_000;
+    static final long IDLE_TIMEOUT_MILLIS = 15_000;
 
     /** The size limit of a line, as a multiple of the limit for one read. JSON escaping can expand a byte to six. */
     static final int LINE_FACTOR = 8;
@@ -87,7 +87,7 @@ public final class ResumingWatch implements AutoCloseable {
             if (open == null) {
                 connect();
             } else {
-                event = handle(open.next(SILENCE_MILLIS));
+                event = handle(open.next(IDLE_TIMEOUT_MILLIS));
             }
         }
         return event;
@@ -156,8 +156,8 @@ public final class ResumingWatch implements AutoCloseable {
     }
 
     private Optional<WatchEvent> handle(Line line) throws InterruptedException {
-        if (line instanceof Line.Complete whole) {
-            return handle(WatchLineReader.read(whole.bytes()));
+        if (line instanceof Line.Complete complete) {
+            return handle(WatchLineReader.read(complete.bytes()));
         }
         if (line instanceof Line.TooLong tooLong) {
             throw ended(Refusal.of(

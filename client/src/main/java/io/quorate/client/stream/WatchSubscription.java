@@ -30,9 +30,9 @@ final class WatchSubscription implements Flow.Subscription {
         WatchSubscription subscription;
         try {
             subscription = new WatchSubscription(watches, options, subscriber);
-        } catch (WatchEndedException | IllegalStateException refused) {
+        } catch (WatchEndedException | IllegalStateException failure) {
             subscriber.onSubscribe(new EmptySubscription());
-            subscriber.onError(refused);
+            subscriber.onError(failure);
             return;
         }
         threads.execute(subscription::emit);

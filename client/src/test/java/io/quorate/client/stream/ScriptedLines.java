@@ -20,8 +20,8 @@ final class ScriptedLines implements LineStream {
     }
 
     @Override
-    public Line next(long silenceMillis) {
-        silences.accept(silenceMillis);
+    public Line next(long idleTimeoutMillis) {
+        silences.accept(idleTimeoutMillis);
         return lines.removeFirst();
     }
 

@@ -86,7 +86,7 @@ public final class ControllerGroupCommands {
             }
             String advice = "finish with 'quorate controller remove " + id + "'.";
             Group grown = add(admin, address);
-            admin.fallBackOn(grown);
+            admin.addFallbacks(grown);
             if (grown.controllers().size() == sizeBefore) {
                 throw CommandFailedException.usage(
                         "The controller at " + address + " is already a member. If it is the new one, " + advice);

@@ -92,7 +92,7 @@ public final class DemoCommand extends RemoteCommand {
 
         void write(int step, String value) throws RequestFailedException {
             JsonNode response = client.worker(
-                            holders(admin.route(KEY)),
+                            replicaAddresses(admin.route(KEY)),
                             new Http.Request("PUT", "/kv/" + KEY, Optional.of(AdminJson.write(Map.of("value", value)))))
                     .json();
             show(step + ". Write '" + value + "'", "write", response);
@@ -107,14 +107,14 @@ public final class DemoCommand extends RemoteCommand {
         /** Polls, because a follower applies a write shortly after it is acknowledged. */
         void readFromEveryReplica(int step, KeyRoute map, String value) throws RequestFailedException {
             List<String> lines = new ArrayList<>();
-            for (String holder : holders(map)) {
-                String read = readLocal(holder);
+            for (String replica : replicaAddresses(map)) {
+                String read = readLocal(replica);
                 long deadlineNanos = System.nanoTime() + REPLICATION_TIMEOUT.toNanos();
                 while (!read.equals(value) && System.nanoTime() < deadlineNanos) {
                     Pause.millis(POLL_MILLIS);
-                    read = readLocal(holder);
+                    read = readLocal(replica);
                 }
-                lines.add("   " + holder + "  " + read);
+                lines.add("   " + replica + "  " + read);
             }
             out.print(
                     step + ". Read from each replica (consistency=local)" + System.lineSeparator()
@@ -127,7 +127,7 @@ public final class DemoCommand extends RemoteCommand {
         }
 
         /** Returns the addresses of the key's replicas, the leader's first. */
-        private static List<String> holders(KeyRoute route) {
+        private static List<String> replicaAddresses(KeyRoute route) {
             return Stream.concat(route.primary().stream(), route.replicas().stream())
                     .toList();
         }

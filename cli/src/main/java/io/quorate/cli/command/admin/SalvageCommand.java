@@ -29,12 +29,12 @@ public final class SalvageCommand extends AdminCommand {
     private boolean confirmed;
 
     @Parameters(paramLabel = "ID", description = "With --yes: exactly the workers that the plan lists as lost.")
-    private List<String> gone = List.of();
+    private List<String> lostWorkers = List.of();
 
     @Override
     protected void run(AdminClient admin, Output out) throws RequestFailedException {
         Salvage plan = confirmed
-                ? admin.post(PATH, new AdminRequest.Salvage(gone), Salvage.class)
+                ? admin.post(PATH, new AdminRequest.Salvage(lostWorkers), Salvage.class)
                 : admin.get(PATH, Salvage.class);
         if (plan.problem().isPresent()) {
             if (!out.isJson() && (!plan.losses().isEmpty() || !plan.warnings().isEmpty())) {

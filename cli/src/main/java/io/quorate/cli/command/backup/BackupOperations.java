@@ -33,7 +33,7 @@ public final class BackupOperations {
     private static final int LONG_WAIT_POLLS = 600;
 
     /** An older restore point is already in the target, even if the clocks differ by minutes. */
-    private static final Duration MAYBE_DEFERRED = Duration.ofMinutes(5);
+    private static final Duration DEFERRAL_WINDOW = Duration.ofMinutes(5);
 
     private final AdminClient admin;
     private final Consumer<String> messages;
@@ -83,7 +83,7 @@ public final class BackupOperations {
 
     /** An idle cluster defers its latest restore points, and writes them when the backup status is requested. */
     void flushFor(Instant time) {
-        if (Duration.between(time, Instant.now()).compareTo(MAYBE_DEFERRED) < 0) {
+        if (Duration.between(time, Instant.now()).compareTo(DEFERRAL_WINDOW) < 0) {
             try {
                 admin.backup();
             } catch (RequestFailedException unavailable) {

@@ -127,17 +127,17 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         try (AdminClient client = administrator()) {
             requireExclusive(client);
             new BackupOperations(client, _ -> {}).restore(target, restorePoint.location());
-        } catch (RequestFailedException refused) {
-            throw new CommandFailedException("The restore test failed: " + refused.getMessage());
+        } catch (RequestFailedException failure) {
+            throw new CommandFailedException("The restore test failed: " + failure.getMessage());
         }
     }
 
     AdminClient administrator() throws CommandFailedException {
-        ConnectionSecurity trust = ConnectionSecurity.of(
-                Optional.of(CaCertificates.trusted(secrets().caCertificate())),
-                Optional.of(CredentialsFile.read(secrets().credentials()).credentials()),
+        ConnectionSecurity security = ConnectionSecurity.of(
+                Optional.of(CaCertificates.trusted(securityFiles().caCertificate())),
+                Optional.of(CredentialsFile.read(securityFiles().credentials()).credentials()),
                 List.of());
-        return new AdminClient(new ClusterClient(plan().controllerAddresses(), TIMEOUT, trust));
+        return new AdminClient(new ClusterClient(plan().controllerAddresses(), TIMEOUT, security));
     }
 
     /**
@@ -180,7 +180,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     }
 
     /** Returns the cluster's CA certificate and administrator token. */
-    SecurityFiles secrets() {
+    SecurityFiles securityFiles() {
         return new SecurityFiles(directory);
     }
 
@@ -188,10 +188,10 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     public void list(Consumer<ListedKey> each) throws CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder()
                 .address(plan().controllerAddresses().getFirst())
-                .certificateAuthority(secrets().caCertificate())
+                .certificateAuthority(securityFiles().caCertificate())
                 .deadline(TIMEOUT)
                 .attemptLimit(TIMEOUT);
-        CredentialsFile.read(secrets().credentials()).addTo(builder);
+        CredentialsFile.read(securityFiles().credentials()).addTo(builder);
         try (QuorateClient client = builder.build()) {
             client.list(ListOptions.of(Bytes.EMPTY).withValues()).forEach(each);
         }

@@ -38,8 +38,8 @@ abstract class KeyClientCommand extends RemoteCommand {
             throws RequestFailedException, CommandFailedException, InvalidSettingsException {
         try {
             run(controller, out);
-        } catch (RequestFailedException refused) {
-            throw worker.withAdvice(refused);
+        } catch (RequestFailedException failure) {
+            throw worker.withAdvice(failure);
         }
     }
 }

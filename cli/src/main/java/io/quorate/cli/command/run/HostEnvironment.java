@@ -15,10 +15,10 @@ final class HostEnvironment {
     }
 
     /** Warns if the heap cannot hold an explicit MEMORY, or half of the default. */
-    static void warnIfLowMemory(Settings settings, MemoryBudget share, int workersPerProcess, Output output) {
-        long wanted = settings.bytes(Setting.MEMORY);
-        if (settings.isGiven(Setting.MEMORY) || share.tableBytes() < wanted / 2) {
-            share.shortage(workersPerProcess, wanted).ifPresent(output::note);
+    static void warnIfLowMemory(Settings settings, MemoryBudget budget, int workersPerProcess, Output output) {
+        long requestedBytes = settings.bytes(Setting.MEMORY);
+        if (settings.isGiven(Setting.MEMORY) || budget.tableBytes() < requestedBytes / 2) {
+            budget.shortage(workersPerProcess, requestedBytes).ifPresent(output::note);
         }
     }
 }

@@ -53,7 +53,7 @@ public final class Lab implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailedException, InterruptedException {
-        String run = run();
+        String fragment = fragment();
         if (port < 0 || port > MAX_PORT) {
             throw new CommandFailedException(ExitCode.USAGE, "--port must be from 0 to " + MAX_PORT + ".");
         }
@@ -65,7 +65,7 @@ public final class Lab implements Callable<Integer> {
         try (LabServer server = new LabServer(at)) {
             String host = bind.contains(":") ? "[" + bind + "]" : bind;
             String address = "http://" + (at.getAddress().isAnyLocalAddress() ? "localhost" : host) + ":"
-                    + server.port() + "/" + run;
+                    + server.port() + "/" + fragment;
             ShutdownHook.graceful(() -> {});
             out.print("The lab is running at " + address, Map.of("address", address));
             out.note("The cluster is simulated, so no real data is at risk. Press Ctrl-C to stop.");
@@ -82,7 +82,7 @@ public final class Lab implements Callable<Integer> {
     }
 
     /** Returns the validated fragment of the link, including the {@code #}. */
-    private String run() throws CommandFailedException {
+    private String fragment() throws CommandFailedException {
         String text = link.replaceFirst("^(http[^#]*)?#?", "");
         try {
             var _ = new LabLink(text);

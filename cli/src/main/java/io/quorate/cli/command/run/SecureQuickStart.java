@@ -19,12 +19,12 @@ final class SecureQuickStart {
 
     private final ClusterPlan plan;
     private final ClusterDirectory directory;
-    private final SecurityFiles secure;
+    private final SecurityFiles securityFiles;
 
     SecureQuickStart(ClusterPlan plan, ClusterDirectory directory) {
         this.plan = plan;
         this.directory = directory;
-        this.secure = directory.secure();
+        this.securityFiles = directory.securityFiles();
     }
 
     /** Also prints the administrator's password, if this startup created the user. */
@@ -38,8 +38,8 @@ final class SecureQuickStart {
             json.put("password", password);
             text.add("user           " + SecurityFiles.ADMINISTRATOR + ", password " + password + " (shown only once)");
         });
-        json.put("authority", secure.caCertificate().toString());
-        text.add("CA certificate " + secure.caCertificate() + " (import it into your browser)");
+        json.put("authority", securityFiles.caCertificate().toString());
+        text.add("CA certificate " + securityFiles.caCertificate() + " (import it into your browser)");
         json.put("commands", commands());
         commands().forEach(command -> text.add("  " + command));
         out.print(String.join(System.lineSeparator(), text), json);
@@ -55,9 +55,9 @@ final class SecureQuickStart {
         commands.add(ShellLine.of(
                 "curl",
                 "--cacert",
-                secure.caCertificate().toString(),
+                securityFiles.caCertificate().toString(),
                 "-H",
-                "@" + secure.header(),
+                "@" + securityFiles.header(),
                 plan.http(worker) + "/kv/" + KEY));
         plan.redis(worker).ifPresent(redis -> commands.add(redisCli(redis)));
         return commands;
@@ -66,12 +66,12 @@ final class SecureQuickStart {
     /** Passes the token in the environment, because other users can see a process's arguments. */
     private String redisCli(String redis) {
         return "REDISCLI_AUTH=$("
-                + ShellLine.of("cut", "-d=", "-f2", secure.credentials().toString()) + ") "
+                + ShellLine.of("cut", "-d=", "-f2", securityFiles.credentials().toString()) + ") "
                 + ShellLine.of(
                         "redis-cli",
                         "--tls",
                         "--cacert",
-                        secure.caCertificate().toString(),
+                        securityFiles.caCertificate().toString(),
                         "--user",
                         SecurityFiles.ADMINISTRATOR,
                         "-h",

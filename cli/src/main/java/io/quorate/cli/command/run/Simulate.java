@@ -81,7 +81,7 @@ public final class Simulate implements Callable<Integer> {
     private boolean noShrink;
 
     @Option(names = "--coverage", description = "Reports which faults occurred during which protocol steps.")
-    private boolean wantsCoverage;
+    private boolean reportCoverage;
 
     @Option(
             names = "--trace",
@@ -117,9 +117,9 @@ public final class Simulate implements Callable<Integer> {
         if (minutes <= 0 || minutes > MAX_MINUTES) {
             throw usageError("--minutes must be greater than 0 and at most " + MAX_MINUTES + ".");
         }
-        String wanted = plants;
-        if (wanted != null) {
-            return switch (wanted) {
+        String action = plants;
+        if (action != null) {
+            return switch (action) {
                 case "list" -> listInjectedBugs();
                 case "all" -> searchInjectedBugs();
                 default -> throw usageError("--plants accepts no value other than 'all'.");
@@ -253,7 +253,7 @@ public final class Simulate implements Callable<Integer> {
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
         out.note("%d seeds in %.1f s: %.0f events per second, %.0f times real time"
                 .formatted(count, seconds, events / seconds, simulatedMillis / 1e3 / seconds));
-        if (wantsCoverage) {
+        if (reportCoverage) {
             CoverageTable.of(covered).forEach(out::note);
         }
         return code;
@@ -290,25 +290,25 @@ public final class Simulate implements Callable<Integer> {
                                 report.operations(),
                                 report.failure().isPresent() ? "VIOLATION" : "passed"),
                 line);
-        report.failure().ifPresent(broken -> explain(run, report, broken));
+        report.failure().ifPresent(failure -> explain(run, report, failure));
     }
 
-    private void explain(SeedRun run, SeedRun.Report report, SeedRun.Failure broken) {
+    private void explain(SeedRun run, SeedRun.Report report, SeedRun.Failure failure) {
         out.note("Seed %d violated a guarantee after %.3f s of simulated time, on %s, commit %s:"
                 .formatted(run.seed(), report.simulatedMillis() / 1e3, run.topology(), Build.commit()));
-        out.note("  " + broken.invariant().description());
-        out.note("  " + broken.message());
-        SeedRun smallest = noShrink || run.only().isPresent() ? run : new Shrinker(SHRINKING_RUNS).shrink(run);
-        if (smallest.only().isPresent()) {
+        out.note("  " + failure.invariant().description());
+        out.note("  " + failure.message());
+        SeedRun shrunk = noShrink || run.only().isPresent() ? run : new Shrinker(SHRINKING_RUNS).shrink(run);
+        if (shrunk.only().isPresent()) {
             out.note("These faults are sufficient to reproduce it:");
-            smallest.faultLines().forEach(line -> out.note("  " + line));
+            shrunk.faultLines().forEach(line -> out.note("  " + line));
         }
         out.note("Last events:");
-        smallest.lastLines().forEach(last -> out.note("  " + last));
+        shrunk.lastLines().forEach(last -> out.note("  " + last));
         out.note("Reproduce: quorate simulate --seed " + run.seed() + " --minutes " + minutes
                 + run.bug().map(each -> " --plant " + each.cliName()).orElse("")
-                + smallest.only().map(Simulate::asOption).orElse(""));
-        links.add(LabLink.toFailure(Build.name(), smallest, smallest.equals(run) ? report : smallest.run())
+                + shrunk.only().map(Simulate::asOption).orElse(""));
+        links.add(LabLink.toFailure(Build.name(), shrunk, shrunk.equals(run) ? report : shrunk.run())
                 .map(link -> "See it: quorate lab '" + Lab.ADDRESS + "#" + link + "'")
                 .orElse("The failure of seed " + run.seed() + " occurs after the ten minutes that the lab shows."));
     }

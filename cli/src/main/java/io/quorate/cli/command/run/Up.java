@@ -115,7 +115,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
             if (trainingSeconds != null) {
                 TrainingLoad.run(cluster.plan(), Duration.ofSeconds(trainingSeconds));
             } else if (!untilReady) {
-                cluster.ended(FOREVER);
+                cluster.awaitShutdown(FOREVER);
             }
             hook.cancel();
             return shutDown(cluster);
@@ -126,10 +126,11 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     }
 
     private void warnIfLowMemory(int workers, Settings settings) throws InvalidSettingsException {
-        long wanted = settings.bytes(Setting.MEMORY);
-        MemoryBudget share =
-                processes ? MemoryBudget.ofProcess(workers, wanted) : MemoryBudget.inThisProcess(workers, wanted);
-        HostEnvironment.warnIfLowMemory(settings, share, processes ? 1 : workers, output);
+        long requestedBytes = settings.bytes(Setting.MEMORY);
+        MemoryBudget budget = processes
+                ? MemoryBudget.ofProcess(workers, requestedBytes)
+                : MemoryBudget.inThisProcess(workers, requestedBytes);
+        HostEnvironment.warnIfLowMemory(settings, budget, processes ? 1 : workers, output);
     }
 
     private int shutDown(RunningCluster cluster) {
@@ -142,7 +143,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
 
     private void awaitReady(RunningCluster cluster, long startNanos) {
         List<String> missing = cluster.awaitReady(READY_TIMEOUT);
-        while (!missing.isEmpty() && !cluster.ended(Duration.ZERO)) {
+        while (!missing.isEmpty() && !cluster.awaitShutdown(Duration.ZERO)) {
             String line = "Not ready after " + READY_TIMEOUT.toSeconds() + " s: " + String.join("; ", missing)
                     + ". Still waiting.";
             output.print(line, Map.of("event", "waiting", "missing", missing));

@@ -51,7 +51,9 @@ class RestoreDrillTest implements RunningCluster.Events {
             assertThat(status(ConnectionSecurity.DEFAULT, worker.replace("https:", "http:"), "/kv/k"))
                     .isEqualTo(400);
             ConnectionSecurity anonymous = ConnectionSecurity.of(
-                    Optional.of(CaCertificates.trusted(drill.secrets().caCertificate())), Optional.empty(), List.of());
+                    Optional.of(CaCertificates.trusted(drill.securityFiles().caCertificate())),
+                    Optional.empty(),
+                    List.of());
             assertThat(status(anonymous, worker, "/kv/k")).isEqualTo(401);
             assertThat(status(anonymous, controller, "/ui/api/kv/k")).isEqualTo(401);
             assertThat(drill.compare(catalog)).isEqualTo(1);
