@@ -38,7 +38,7 @@ public sealed interface Command {
         }
     }
 
-    /** Changes the key's TTL, but not its value, if the key exists and the condition holds. */
+    /** Like Redis's EXPIRE and PERSIST: changes the key's TTL, but not its value, if the key exists and the condition holds. */
     record Retime(Bytes key, Lifetime lifetime, Condition condition) implements Command {}
 
     /** Reads the key if the condition holds. It sees the effects of earlier commands in the same write. */

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-/** A command failed. The message is one line that tells the user what happened and what to do. */
+/** A command failed. The message is one line that states what happened and what to do. */
 public final class CommandFailedException extends Exception {
     private final int exitCode;
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the operating system's CA certificates the JVM's default trust store in the runtime of a release.
+ * Makes the operating system's CA certificates the JVM's default trust store in the bundled Java runtime.
  *
  * <p>{@code deploy/bundle} removes that runtime's own {@code cacerts}, which would be the build machine's, and registers
  * this provider. It adds a read-only type of key store for a file of PEM certificates, so that the JDK reads the file only

@@ -110,7 +110,7 @@ public final class QuorateClient implements AutoCloseable {
      * Condition.Absent(), new Lifetime.For(30_000))}. The client makes the write idempotent, so it is applied at most
      * once despite retries.
      *
-     * @throws IllegalArgumentException for {@link Command.Replicate}, a lifetime other than {@code Forever} and {@code
+     * @throws IllegalArgumentException for {@link Command.Replicate}, a {@code Lifetime} other than {@code Forever} and {@code
      *     For}, a JSON value that is not UTF-8, or a content type that is not printable ASCII or exceeds {@value
      *     io.quorate.api.Limits#MAX_CONTENT_TYPE_BYTES} characters
      */

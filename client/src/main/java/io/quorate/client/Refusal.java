@@ -24,12 +24,12 @@ public record Refusal(String type, boolean retryable, String detail) {
     /** The type used when no node could be reached. */
     public static final String UNREACHED = "unreached";
 
-    /** Creates a refusal for this problem. */
+    /** Creates the error for this problem type. */
     public static Refusal of(Problem problem, String detail) {
         return new Refusal(problem.type(), problem.retryable(), detail);
     }
 
-    /** Creates a retryable refusal of type {@link #UNREACHED}. */
+    /** Creates a retryable error of type {@link #UNREACHED}. */
     public static Refusal unreached(String detail) {
         return new Refusal(UNREACHED, true, detail);
     }
@@ -39,7 +39,7 @@ public record Refusal(String type, boolean retryable, String detail) {
         return Arrays.stream(Problem.values()).filter(this::is).findFirst();
     }
 
-    /** Whether this refusal has the type of that problem. */
+    /** Whether this error has the type of that problem. */
     public boolean is(Problem problem) {
         return problem.type().equals(type);
     }

@@ -123,7 +123,7 @@ final class ChildNode implements Node {
     private synchronized String describeExit() {
         Process exited = child;
         if (exited == null || exited.isAlive()) {
-            return " is gone. See " + directory.log() + ".";
+            return " has exited. See " + directory.log() + ".";
         }
         int code = exited.exitValue();
         return code > SIGNAL_EXIT_BASE

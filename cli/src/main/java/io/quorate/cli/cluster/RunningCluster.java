@@ -206,7 +206,7 @@ public final class RunningCluster {
                 .filter(filter)
                 .map(plan -> nodes.get(plan.id()))
                 .filter(java.util.Objects::nonNull)
-                .map(node -> Thread.ofPlatform().name("of-" + node.id()).start(() -> step.accept(node)))
+                .map(node -> Thread.ofPlatform().name("node-" + node.id()).start(() -> step.accept(node)))
                 .toList();
         try {
             for (Thread thread : threads) {

@@ -31,7 +31,7 @@ public final class TrainingLoad {
         HTTP;
 
         byte[] request(boolean writes) {
-            String key = "rehearsal:" + ThreadLocalRandom.current().nextInt(KEYS);
+            String key = "training:" + ThreadLocalRandom.current().nextInt(KEYS);
             String text = switch (this) {
                 case REDIS -> writes ? command("SET", key, VALUE) : command("GET", key);
                 case HTTP ->

@@ -15,14 +15,14 @@ public final class ShutdownHook {
                     stop.run();
                     Runtime.getRuntime().halt(0);
                 },
-                "orderly-end");
+                "graceful-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         return new ShutdownHook(hook);
     }
 
     /** Runs the action on a signal, then exits with the usual code for that signal. */
     public static ShutdownHook beforeExit(Runnable action) {
-        Thread hook = new Thread(action, "last-words");
+        Thread hook = new Thread(action, "shutdown-hook");
         Runtime.getRuntime().addShutdownHook(hook);
         return new ShutdownHook(hook);
     }

@@ -13,7 +13,7 @@ public final class Terminal {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
-    /** Where the system does not reveal the device of stderr, stdout decides. */
+    /** Falls back to checking stdout if the system does not expose the device of stderr. */
     public static boolean isStderr() {
         try {
             String device = Path.of("/dev/stderr").toRealPath().toString();

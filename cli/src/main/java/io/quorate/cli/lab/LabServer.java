@@ -32,7 +32,7 @@ public final class LabServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 512;
     private static final int MAX_EXCHANGE_SECONDS = 120;
 
-    /** The lab's own files, and those shared with the cluster's web page. */
+    /** The lab's own files, and those shared with the web console. */
     private static final Pattern FILE = Pattern.compile("/(?:lab|ui|ui/vendor)/[a-z-]+\\.(html|css|js|svg|md)");
 
     private static final String TEXT = "text/plain";

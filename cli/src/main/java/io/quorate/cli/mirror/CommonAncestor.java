@@ -54,7 +54,7 @@ record CommonAncestor(SideState from, SideState to, long expiresMillis) {
     }
 
     /**
-     * Resolves a difference: a client's write beats the mirror's own, a changed side beats an unchanged one, and
+     * Resolves a difference: a client's write wins over the mirror's own, a changed side wins over an unchanged one, and
      * otherwise the last write wins.
      */
     Side winner(Optional<Record> atFrom, Optional<Record> atTo) {

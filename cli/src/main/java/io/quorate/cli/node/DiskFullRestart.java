@@ -53,7 +53,7 @@ final class DiskFullRestart {
         // Space may have been freed since the node stopped.
         long requiredBytes = Math.min(freeBytes.getAsLong(), MIN_FREE_BYTES) + MIN_FREE_BYTES;
         LOG.error("The disk of {} is full. {} will restart automatically when space is available", id, id);
-        Thread.ofVirtual().name("comeback-of-" + id).start(() -> {
+        Thread.ofVirtual().name("restart-" + id).start(() -> {
             while (isPending) {
                 if (freeBytes.getAsLong() >= requiredBytes) {
                     attempt(id, start);

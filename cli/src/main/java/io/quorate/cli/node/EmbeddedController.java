@@ -58,7 +58,7 @@ public final class EmbeddedController implements Node {
 
     /** Aborts on another thread, because aborting waits for the event loop that reported the failure. */
     private void onFailure(String line) {
-        Thread.ofVirtual().name("end-of-" + id()).start(() -> abort(line));
+        Thread.ofVirtual().name("abort-" + id()).start(() -> abort(line));
     }
 
     private synchronized void abort(String line) {

@@ -67,7 +67,7 @@ public final class EmbeddedWorker implements Node {
         node = WorkerNode.start(vertx, options, metering(), failure -> {
             if (once.compareAndSet(false, true)) {
                 // Runs on another thread, because stopping waits for the event loop that reported the exit.
-                Thread.ofVirtual().name("end-of-worker").start(() -> onExit(failure));
+                Thread.ofVirtual().name("worker-exit").start(() -> onExit(failure));
             }
         });
         restart.cancel();

@@ -5,7 +5,7 @@ import io.quorate.client.http.WireReply;
 
 /**
  * Exponential backoff with jitter. The pause doubles up to a cap, and is shortened at random by up to half, so that
- * clients that failed together do not retry together. It is added to any {@code ResendBackoff-After} delay.
+ * clients that failed together do not retry together. It is added to any {@code Retry-After} delay.
  *
  * @param firstMillis the maximum pause after the first attempt
  * @param capMillis the maximum pause after any attempt
@@ -37,7 +37,7 @@ public record Backoff(long firstMillis, long capMillis) {
     }
 
     /**
-     * Returns the {@code ResendBackoff-After} delay, or 0. HTTP dates are ignored, because Quorate never sends them.
+     * Returns the {@code Retry-After} delay, or 0. HTTP dates are ignored, because Quorate never sends them.
      */
     public static long retryAfterMillis(WireReply reply) {
         return reply instanceof WireReply.Response response

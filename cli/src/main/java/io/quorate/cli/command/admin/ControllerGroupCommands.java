@@ -98,7 +98,7 @@ public final class ControllerGroupCommands {
             }
         }
 
-        /** No controller can be added while a member has never reported its release. */
+        /** No controller can be added while a member has never reported its version. */
         private boolean blocksFeatureLevel(AdminApi.Health health) {
             return health.clusterLevel().orElse(FeatureLevel.FIRST) < GroupChange.LEVEL
                     && health.controllers().orElse(List.of()).stream()

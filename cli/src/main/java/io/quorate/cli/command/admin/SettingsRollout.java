@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 final class SettingsRollout {
     private SettingsRollout() {}
 
-    /** Whether partitions are behind and nothing blocks them. */
+    /** Whether some partitions still have the old settings, and nothing blocks the rollout. */
     static boolean isInProgress(Rollout rollout) {
         return rollout.behind().orElse(0) > 0 && rollout.waitsFor().orElse("").isEmpty();
     }

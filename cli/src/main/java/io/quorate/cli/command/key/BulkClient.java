@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** Configures the Java client for commands that process many keys: they outlast a failover, and report why they wait. */
+/** Configures the Java client for commands that process many keys: they retry across a failover, and report why they wait. */
 public final class BulkClient {
     static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
