@@ -80,7 +80,7 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#write(Command)}. */
     public CompletableFuture<WriteResult> write(Command command) {
-        return runner.callAsync(ClientCalls.write(command));
+        return write(command, WriteOptions.usual());
     }
 
     /** As {@link QuorateClient#write(Command, WriteOptions)}. */
@@ -90,7 +90,7 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#write(Command, String)}. */
     public CompletableFuture<WriteResult> write(Command command, String idempotencyKey) {
-        return runner.callAsync(ClientCalls.write(command, idempotencyKey));
+        return write(command, WriteOptions.usual().named(idempotencyKey));
     }
 
     /** As {@link QuorateClient#write(Command, WriteResult.Unknown)}. */

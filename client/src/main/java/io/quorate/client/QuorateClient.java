@@ -115,7 +115,7 @@ public final class QuorateClient implements AutoCloseable {
      *     io.quorate.api.Limits#MAX_CONTENT_TYPE_BYTES} characters
      */
     public WriteResult write(Command command) {
-        return runner.call(ClientCalls.write(command));
+        return write(command, WriteOptions.usual());
     }
 
     /**
@@ -137,7 +137,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #write(Command)}
      */
     public WriteResult write(Command command, String idempotencyKey) {
-        return runner.call(ClientCalls.write(command, idempotencyKey));
+        return write(command, WriteOptions.usual().named(idempotencyKey));
     }
 
     /**

@@ -227,10 +227,7 @@ public final class QuorateClientBuilder {
                 maxMapBytes,
                 region,
                 retryPolicy);
-        return start(settings);
-    }
 
-    private QuorateClient start(ClientSettings settings) {
         Executor threads = JdkFeatures.threads();
         CallTiming timing = new SystemTiming();
         HttpTransport transport = new HttpTransport(

@@ -23,6 +23,7 @@ import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
+import io.quorate.client.call.RetryableRead.Kind;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.KeyRequests;
@@ -33,7 +34,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 
 /** Validates arguments and builds the calls of both the blocking and the asynchronous client. */
 public final class ClientCalls {
@@ -58,7 +58,7 @@ public final class ClientCalls {
     public static RoutedCall<ReadResult> read(Bytes key, ReadOptions options) {
         Retryable<ReadResult> call = new RetryableRead<>(
                 KeyRequests.read(key, options),
-                options.consistency() != Consistency.LINEARIZABLE,
+                options.consistency() == Consistency.LINEARIZABLE ? Kind.LINEARIZABLE : Kind.ANY_REPLICA,
                 ReadReplies::single,
                 ReadResult.NotServed::new);
         return new RoutedCall<>(key, call, validateKey(key));
@@ -75,7 +75,10 @@ public final class ClientCalls {
         requireSize(items);
         WireRequest request = BatchRequests.reads(keys);
         Retryable<RecordsResult> call = new RetryableRead<>(
-                request, false, response -> ReadReplies.records(response, items.size()), RecordsResult.NotServed::new);
+                request,
+                Kind.LINEARIZABLE,
+                response -> ReadReplies.records(response, items.size()),
+                RecordsResult.NotServed::new);
         return new RoutedCall<>(keys.get(0), call, validate(items, request));
     }
 
@@ -87,43 +90,30 @@ public final class ClientCalls {
     }
 
     public static RoutedCall<CountResult> count(Bytes prefix) {
-        Retryable<CountResult> call =
-                RetryableRead.longRunning(KeyRequests.count(prefix), ReadReplies::count, CountResult.NotServed::new);
+        Retryable<CountResult> call = new RetryableRead<>(
+                KeyRequests.count(prefix), Kind.LONG_RUNNING, ReadReplies::count, CountResult.NotServed::new);
         return new RoutedCall<>(routeOf(prefix), call, validatePrefix(prefix));
     }
 
-    public static RoutedCall<WriteResult> write(Command command) {
-        return new RoutedCall<>(
-                command.key(), new SessionWrite(KeyRequests.write(command)), validateKey(command.key()));
-    }
-
-    public static RoutedCall<WriteResult> write(Command command, String idempotencyKey) {
-        requireIdempotencyKey(idempotencyKey, IdempotencyKey.MAX_CHARS);
-        return new RoutedCall<>(
-                command.key(), idempotent(KeyRequests.write(command), idempotencyKey), validateKey(command.key()));
-    }
-
     /** A session header can only come from an unknown outcome, so such a write has been sent before. */
-    private static Retryable<WriteResult> idempotent(WireRequest request, String writeId) {
-        return SessionHeader.matches(writeId)
-                ? RetryableWrite.resent(request, writeId)
-                : RetryableWrite.of(request, writeId);
+    private static ClientCall<WriteResult> idempotent(WireRequest request, String writeId) {
+        requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
+        RetryableWrite<WriteResult> write = RetryableWrite.of(request, writeId);
+        return SessionHeader.matches(writeId) ? write.resent() : write;
     }
 
     public static RoutedCall<WriteResult> write(Command command, WriteResult.Unknown earlier) {
-        Retryable<WriteResult> call = RetryableWrite.resent(KeyRequests.write(command), earlier.idempotencyKey());
+        Retryable<WriteResult> call = RetryableWrite.of(KeyRequests.write(command), earlier.idempotencyKey())
+                .resent();
         return new RoutedCall<>(command.key(), call, validateKey(command.key()));
     }
 
     public static RoutedCall<WriteResult> write(Command command, WriteOptions options) {
         WireRequest request = KeyRequests.write(command, options);
-        return options.idempotencyKey()
-                .map(writeId -> {
-                    requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
-                    return new RoutedCall<>(command.key(), idempotent(request, writeId), validateKey(command.key()));
-                })
-                .orElseGet(
-                        () -> new RoutedCall<>(command.key(), new SessionWrite(request), validateKey(command.key())));
+        ClientCall<WriteResult> call = options.idempotencyKey()
+                .map(writeId -> idempotent(request, writeId))
+                .orElseGet(() -> new SessionWrite(request));
+        return new RoutedCall<>(command.key(), call, validateKey(command.key()));
     }
 
     public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> items) {
@@ -153,29 +143,22 @@ public final class ClientCalls {
         }
         String writeId = options.idempotencyKey().orElseGet(ClientCalls::randomKey);
         requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
-        return atomic(commands, writeId, options.acks(), RetryableWrite::atomic);
+        return atomic(commands, writeId, options.acks(), /* resent= */ false);
     }
 
     public static RoutedCall<AtomicResult> atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return atomic(commands, earlier.idempotencyKey(), WriteRequest.AS_THE_CLUSTER, RetryableWrite::atomicResent);
-    }
-
-    private interface AtomicCallFactory {
-        Retryable<AtomicResult> of(
-                WireRequest request, List<Command> commands, String writeId, LongSupplier clockMillis);
+        return atomic(commands, earlier.idempotencyKey(), WriteRequest.AS_THE_CLUSTER, /* resent= */ true);
     }
 
     private static RoutedCall<AtomicResult> atomic(
-            List<Command> given, String idempotencyKey, int acks, AtomicCallFactory factory) {
+            List<Command> given, String idempotencyKey, int acks, boolean resent) {
         List<Command> commands = List.copyOf(given);
         List<BatchItem> items =
                 commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
         requireSize(items);
         WireRequest request = request(items, true, idempotencyKey).withAcks(acks);
-        return new RoutedCall<>(
-                items.get(0).key(),
-                factory.of(request, commands, idempotencyKey, System::currentTimeMillis),
-                validate(items, request));
+        RetryableWrite<AtomicResult> write = RetryableWrite.atomic(request, commands, idempotencyKey);
+        return new RoutedCall<>(items.get(0).key(), resent ? write.resent() : write, validate(items, request));
     }
 
     /** Omits the items if they are too large to send; {@link #validate} then rejects the call. */

@@ -8,11 +8,9 @@ import io.quorate.client.http.UriEncoding;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
-import io.quorate.client.json.JsonReader;
 import io.quorate.client.protocol.ProblemBody;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Opens a session. Retries are safe, because each attempt opens a separate session. */
 final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
@@ -24,7 +22,7 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
     }
 
     private final WireRequest request;
-    private @Nullable Refusal last;
+    private final ReadState<Result> state = new ReadState<>(Result.Rejected::new);
 
     OpenSessionCall(Bytes key) {
         this.request = new WireRequest("POST", "/sessions?key=" + UriEncoding.encode(key), Map.of(), Optional.empty());
@@ -45,39 +43,34 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
                     Problem.INTERNAL,
                     "The response to the session request exceeds " + tooLarge.limitBytes() + " bytes.")));
         }
-        if (reply instanceof WireReply.NotSent notSent) {
-            return retry(last == null ? Refusal.unreached(notSent.detail()) : last);
+        if (reply instanceof WireReply.Lost lost) {
+            state.onLost(lost.detail());
+        } else if (reply instanceof WireReply.NotSent notSent) {
+            state.onNotSent(notSent.detail());
         }
-        // The deadline usually cuts the last attempt short, so an earlier error from a worker is retained.
-        return last == null || last.type().equals(Refusal.UNREACHED)
-                ? retry(Refusal.unreached(((WireReply.Lost) reply).detail()))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private Optional<Result> opened(WireReply.Response response) {
-        Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
+        Json body = response.json();
         Optional<String> session =
                 body.text("session").filter(text -> Session.parse(text).isPresent());
         long idleMillis = body.number("idleMillis").orElse(Session.IDLE_MILLIS);
         return session.isPresent()
                 ? Optional.of(new Result.Opened(session.get(), idleMillis))
-                : retry(Refusal.unreached("The response contains no session."));
+                : state.onRejected(Refusal.unreached("The response contains no session."));
     }
 
     private Optional<Result> rejected(WireReply.Response response) {
         ProblemBody body = ProblemBody.of(response);
-        boolean repeatable = body.refusal().retryable() || !body.outcome().equals(ProblemBody.NOT_APPLIED);
-        return repeatable ? retry(body.refusal()) : Optional.of(new Result.Rejected(body.refusal()));
-    }
-
-    private Optional<Result> retry(Refusal why) {
-        last = why;
-        return Optional.empty();
+        return body.outcome().equals(ProblemBody.NOT_APPLIED)
+                ? state.onRejected(body.refusal())
+                : state.retry(body.refusal());
     }
 
     @Override
     public Result finalResult() {
-        return rejected(last == null ? Refusal.unreached(ReadState.NO_TIME) : last);
+        return state.finalResult();
     }
 
     @Override

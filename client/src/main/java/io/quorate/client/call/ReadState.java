@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the errors of a read across attempts. A read has no side effects, so it can always be retried. */
+/** Tracks the errors of a read, or of another call that is safe to retry, across attempts. */
 final class ReadState<T> {
     static final String NO_TIME = "The deadline expired before a worker could be contacted.";
 
@@ -49,6 +49,12 @@ final class ReadState<T> {
     Optional<T> onRejected(Refusal why) {
         last = why;
         return why.retryable() ? Optional.empty() : Optional.of(finalResult());
+    }
+
+    /** Records an error after which the call is always retried. */
+    Optional<T> retry(Refusal why) {
+        last = why;
+        return Optional.empty();
     }
 
     /** Returns the result when there are no more attempts. */

@@ -5,6 +5,8 @@ import io.quorate.api.Problem;
 import io.quorate.client.http.Header;
 import io.quorate.client.http.Transport;
 import io.quorate.client.http.WireReply;
+import io.quorate.client.http.WireRequest;
+import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.client.routing.KnownWorker;
 import io.quorate.client.routing.Rotation;
@@ -95,8 +97,11 @@ final class RetryLoop {
                 : Math.min(settings.attemptTimeout().toMillis(), remainingMillis);
         WireReply reply;
         try {
-            int maxBodyBytes = call.maxBodyBytes(settings.maxResponseBytes());
-            reply = transport.send(worker.address(), call.request(), timeoutMillis, maxBodyBytes);
+            WireRequest request = call.request();
+            int maxBodyBytes = BatchRequests.isBatch(request)
+                    ? Math.max(settings.maxResponseBytes(), BatchRequests.MAX_RESPONSE_BYTES)
+                    : call.maxBodyBytes(settings.maxResponseBytes());
+            reply = transport.send(worker.address(), request, timeoutMillis, maxBodyBytes);
         } catch (InterruptedException e) {
             call.onReply(new WireReply.Lost("the thread was interrupted while waiting for the response"));
             throw e;
@@ -119,8 +124,7 @@ final class RetryLoop {
     }
 
     private static boolean isServedByAnother(KnownWorker worker, WireReply.Response response) {
-        return response.headers()
-                .first(Header.SERVED_BY)
+        return response.header(Header.SERVED_BY)
                 .filter(server -> worker.id().filter(server::equals).isEmpty())
                 .isPresent();
     }

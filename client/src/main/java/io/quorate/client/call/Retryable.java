@@ -28,7 +28,7 @@ interface Retryable<T> extends ClientCall<T> {
     }
 
     /**
-     * Returns the size limit of the response body.
+     * Returns the size limit of the response body, unless the request is a batch.
      *
      * @param maxResponseBytes the limit for a single-key read or write
      */

@@ -6,8 +6,6 @@ import io.quorate.client.Refusal;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
-import io.quorate.client.json.JsonReader;
-import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +60,7 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
             items.forEach(item -> item.onResponse(problem));
             return;
         }
-        List<Json> results =
-                JsonReader.read(response.body()).orElseGet(Json.Null::new).elements("items");
+        List<Json> results = response.json().elements("items");
         if (results.size() != items.size()) {
             items.forEach(item -> item.onLost("the response to the batch is malformed"));
             return;
@@ -81,10 +78,5 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
     @Override
     public List<BatchItemResult> rejected(Refusal why) {
         return items.stream().map(item -> item.rejected(why)).toList();
-    }
-
-    @Override
-    public int maxBodyBytes(int maxResponseBytes) {
-        return Math.max(maxResponseBytes, BatchRequests.MAX_RESPONSE_BYTES);
     }
 }

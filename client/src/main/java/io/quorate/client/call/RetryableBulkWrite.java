@@ -8,7 +8,6 @@ import io.quorate.client.WriteResult;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
-import io.quorate.client.json.JsonReader;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.client.protocol.WriteReplies;
@@ -57,7 +56,7 @@ final class RetryableBulkWrite implements Retryable<Optional<Refusal>> {
     @Override
     public Optional<Optional<Refusal>> onReply(WireReply reply) {
         List<Json> results = reply instanceof WireReply.Response response && response.isSuccess()
-                ? JsonReader.read(response.body()).orElseGet(Json.Null::new).elements("items")
+                ? response.json().elements("items")
                 : List.of();
         Optional<WriteReply<WriteResult>> shared =
                 results.size() == pending.size() ? Optional.empty() : Optional.of(failure(reply));
@@ -111,10 +110,5 @@ final class RetryableBulkWrite implements Retryable<Optional<Refusal>> {
     public Optional<Refusal> rejected(Refusal why) {
         pending.forEach(item -> item.reject(why));
         return Optional.of(why);
-    }
-
-    @Override
-    public int maxBodyBytes(int maxResponseBytes) {
-        return Math.max(maxResponseBytes, BatchRequests.MAX_RESPONSE_BYTES);
     }
 }

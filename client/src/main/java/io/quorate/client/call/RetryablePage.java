@@ -3,6 +3,7 @@ package io.quorate.client.call;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.Refusal;
+import io.quorate.client.call.RetryableRead.Kind;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.KeyRequests;
@@ -28,7 +29,10 @@ final class RetryablePage implements Retryable<PageResult> {
         this.options = options;
         this.keys = options.pageSize();
         this.read = new RetryableRead<>(
-                request(), false, response -> ReadReplies.page(response, options.from()), PageResult.NotServed::new);
+                request(),
+                Kind.LINEARIZABLE,
+                response -> ReadReplies.page(response, options.from()),
+                PageResult.NotServed::new);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.quorate.client.Refusal;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
-import io.quorate.client.json.JsonReader;
 import io.quorate.client.protocol.ProblemBody;
 import java.util.Optional;
 
@@ -31,7 +30,7 @@ final class RetryablePrefixDelete implements Retryable<DeletePrefixResult> {
             return Optional.empty();
         }
         if (reply instanceof WireReply.Response response) {
-            Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
+            Json body = response.json();
             if (response.isSuccess() && body.number("deleted").isPresent()) {
                 return Optional.of(page(body));
             }

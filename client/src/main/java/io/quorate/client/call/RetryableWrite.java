@@ -7,36 +7,24 @@ import io.quorate.client.WriteResult;
 import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
-import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.SessionHeader;
 import io.quorate.client.protocol.WriteReplies;
 import io.quorate.client.protocol.WriteReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /** A single write or an atomic batch. Every attempt carries the same idempotency key or session header. */
 final class RetryableWrite<T> implements Retryable<T> {
-    private static final String EARLIER = "an earlier attempt may have been accepted";
-
     private final WireRequest request;
     private final Function<WireReply.Response, WriteReply<T>> reader;
-    private final Function<Refusal, T> notApplied;
     private final WriteState<T> state;
-    private final int minBodyBytes;
 
     private RetryableWrite(
-            WireRequest request,
-            Function<WireReply.Response, WriteReply<T>> reader,
-            Function<Refusal, T> notApplied,
-            WriteState<T> state,
-            int minBodyBytes) {
+            WireRequest request, Function<WireReply.Response, WriteReply<T>> reader, WriteState<T> state) {
         this.request = request;
         this.reader = reader;
-        this.notApplied = notApplied;
         this.state = state;
-        this.minBodyBytes = minBodyBytes;
     }
 
     /** Creates a single write, identified by an idempotency key or a {@link SessionHeader}. */
@@ -46,39 +34,20 @@ final class RetryableWrite<T> implements Retryable<T> {
         return new RetryableWrite<>(
                 request,
                 response -> WriteReplies.single(request, response),
-                WriteResult.NotApplied::new,
-                new WriteState<>(writeId, WriteResult.NotApplied::new, WriteResult.Unknown::new),
-                0);
+                new WriteState<>(writeId, WriteResult.NotApplied::new, WriteResult.Unknown::new));
     }
 
-    /** Creates a write that an earlier call may already have applied. */
-    static RetryableWrite<WriteResult> resent(WireRequest plain, String writeId) {
-        RetryableWrite<WriteResult> write = of(plain, writeId);
-        write.state.onInDoubt(EARLIER);
-        return write;
-    }
-
-    /** Creates an atomic batch that an earlier call may already have applied. */
-    static RetryableWrite<AtomicResult> atomicResent(
-            WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
-        RetryableWrite<AtomicResult> write = atomic(request, commands, idempotencyKey, clockMillis);
-        write.state.onInDoubt(EARLIER);
-        return write;
-    }
-
-    /**
-     * Creates an atomic batch.
-     *
-     * @param clockMillis the local time, in milliseconds since 1970
-     */
-    static RetryableWrite<AtomicResult> atomic(
-            WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
+    static RetryableWrite<AtomicResult> atomic(WireRequest request, List<Command> commands, String idempotencyKey) {
         return new RetryableWrite<>(
                 request,
-                response -> WriteReplies.atomic(commands, clockMillis.getAsLong(), response),
-                AtomicResult.NotApplied::new,
-                new WriteState<>(idempotencyKey, AtomicResult.NotApplied::new, AtomicResult.Unknown::new),
-                BatchRequests.MAX_RESPONSE_BYTES);
+                response -> WriteReplies.atomic(commands, System.currentTimeMillis(), response),
+                new WriteState<>(idempotencyKey, AtomicResult.NotApplied::new, AtomicResult.Unknown::new));
+    }
+
+    /** Marks this write as one that an earlier call may already have applied, and returns it. */
+    RetryableWrite<T> resent() {
+        state.onInDoubt("an earlier attempt may have been accepted");
+        return this;
     }
 
     @Override
@@ -108,11 +77,6 @@ final class RetryableWrite<T> implements Retryable<T> {
 
     @Override
     public T rejected(Refusal why) {
-        return notApplied.apply(why);
-    }
-
-    @Override
-    public int maxBodyBytes(int maxResponseBytes) {
-        return Math.max(maxResponseBytes, minBodyBytes);
+        return state.rejected(why);
     }
 }

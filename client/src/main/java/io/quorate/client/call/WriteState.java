@@ -65,6 +65,11 @@ final class WriteState<T> {
         return notApplied.apply(last == null ? Refusal.unreached(ReadState.NO_TIME) : last);
     }
 
+    /** Returns the result of a write that was never sent. */
+    T rejected(Refusal why) {
+        return notApplied.apply(why);
+    }
+
     private String unknown(String detail) {
         String since = last == null ? "" : " Another attempt: " + sentence(last.detail());
         return "It is not known whether the write was applied: " + sentence(detail) + since

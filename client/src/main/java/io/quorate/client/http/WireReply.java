@@ -2,6 +2,8 @@ package io.quorate.client.http;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import io.quorate.client.json.Json;
+import io.quorate.client.json.JsonReader;
 import java.util.Optional;
 
 /** The result of one request to one node. */
@@ -11,6 +13,16 @@ public sealed interface WireReply {
         /** Whether the status is 2xx. */
         public boolean isSuccess() {
             return status >= 200 && status < 300;
+        }
+
+        /** Returns the first value of a header. */
+        public Optional<String> header(String name) {
+            return headers.first(name);
+        }
+
+        /** Returns the body as JSON, or a JSON null if it is malformed. */
+        public Json json() {
+            return JsonReader.read(body).orElseGet(Json.Null::new);
         }
 
         /** Returns the revision from the {@code Quorate-Revision} header, or else from the ETag. */

@@ -28,14 +28,21 @@ public final class BatchRequests {
     /** An entity tag that matches no key, for a condition with an empty list of revisions. */
     private static final String NO_TAG = "\"\"";
 
+    private static final String PATH = "/batch";
+
     private BatchRequests() {}
+
+    public static boolean isBatch(WireRequest request) {
+        return request.target().startsWith(PATH);
+    }
 
     /** Whether the keys and values alone exceed the size limit of a request body. */
     public static boolean exceedsBodyLimit(List<BatchItem> items) {
         return items.stream().mapToLong(BatchRequests::bytes).sum() > MAX_BODY_BYTES;
     }
 
-    private static long bytes(BatchItem item) {
+    /** Returns the size of the item's key and value. */
+    public static long bytes(BatchItem item) {
         long value = item instanceof BatchItem.Write write && write.command() instanceof Command.Put put
                 ? put.value().bytes().length()
                 : 0;
@@ -56,7 +63,7 @@ public final class BatchRequests {
     public static WireRequest batch(Stream<String> items, boolean atomic) {
         String body = items.collect(Collectors.joining(",", "{\"atomic\":" + atomic + ",\"items\":[", "]}"));
         return new WireRequest(
-                "POST", "/batch", Map.of(Header.CONTENT_TYPE, KeyRequests.JSON), Optional.of(Bytes.utf8(body)));
+                "POST", PATH, Map.of(Header.CONTENT_TYPE, KeyRequests.JSON), Optional.of(Bytes.utf8(body)));
     }
 
     public static WireRequest reads(List<Bytes> keys) {

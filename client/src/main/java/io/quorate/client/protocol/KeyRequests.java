@@ -115,8 +115,7 @@ public final class KeyRequests {
 
     /** Encodes a write with all of its options except the idempotency key. */
     public static WireRequest write(Command command, WriteOptions options) {
-        WireRequest request = write(command);
-        request = request.withAcks(options.acks());
+        WireRequest request = write(command).withAcks(options.acks());
         return options.explain() ? request.withParameter("explain", "true") : request;
     }
 

@@ -57,7 +57,7 @@ public record ProblemBody(Refusal refusal, String outcome) {
     }
 
     private static Refusal failedItem(WireReply.Response response) {
-        return JsonReader.read(response.body()).orElseGet(Json.Null::new).elements("items").stream()
+        return response.json().elements("items").stream()
                 .flatMap(item -> of(item).stream())
                 .map(ProblemBody::refusal)
                 .filter(why -> !why.is(Problem.KEY_NOT_FOUND) && !why.is(Problem.CONDITION_FAILED))

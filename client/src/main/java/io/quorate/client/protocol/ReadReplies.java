@@ -52,16 +52,14 @@ public final class ReadReplies {
     }
 
     private static ReadResult found(WireReply.Response response, Revision revision) {
-        Value value = response.headers()
-                .first(Header.STORED_TYPE)
+        Value value = response.header(Header.STORED_TYPE)
                 .map(type -> Value.raw(response.body(), type))
                 .orElseGet(() -> new Value(response.body(), "", ValueForm.JSON));
         return new ReadResult.Found(value, revision, timeToLive(response), served(response));
     }
 
     private static Optional<Duration> timeToLive(WireReply.Response response) {
-        return response.headers()
-                .first(Header.TTL)
+        return response.header(Header.TTL)
                 .flatMap(LifetimeText::parse)
                 .flatMap(lifetime -> lifetime instanceof Lifetime.For limited
                         ? Optional.of(Duration.ofMillis(limited.millis()))
@@ -70,20 +68,13 @@ public final class ReadReplies {
 
     private static Served served(WireReply.Response response) {
         return new Served(
-                response.headers().first(Header.SERVED_BY).orElse(""),
-                response.headers().first(Header.ROLE).orElse(""),
-                response.headers()
-                        .first(Header.CONSISTENCY)
+                response.header(Header.SERVED_BY).orElse(""),
+                response.header(Header.ROLE).orElse(""),
+                response.header(Header.CONSISTENCY)
                         .flatMap(ReadReplies::consistency)
                         .orElse(Consistency.LINEARIZABLE),
-                response.headers()
-                        .first(Header.APPLIED)
-                        .flatMap(Revision::parse)
-                        .orElse(Revision.NONE),
-                response.headers()
-                        .first(Header.STALENESS)
-                        .map(ReadReplies::millis)
-                        .orElseGet(OptionalLong::empty));
+                response.header(Header.APPLIED).flatMap(Revision::parse).orElse(Revision.NONE),
+                response.header(Header.STALENESS).map(ReadReplies::millis).orElseGet(OptionalLong::empty));
     }
 
     private static Optional<Consistency> consistency(String name) {

@@ -12,7 +12,6 @@ import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
-import io.quorate.client.json.JsonReader;
 import io.quorate.client.protocol.WriteReply.Final;
 import io.quorate.client.protocol.WriteReply.InDoubt;
 import io.quorate.client.protocol.WriteReply.Rejected;
@@ -40,8 +39,7 @@ public final class WriteReplies {
         }
         ProblemBody problem = ProblemBody.of(response);
         if (isApplied(problem)) {
-            Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
-            return tooFewAcks(body);
+            return tooFewAcks(response.json());
         }
         return fromProblem(
                 problem,
@@ -63,14 +61,10 @@ public final class WriteReplies {
     }
 
     private static WriteResult applied(WireRequest request, WireReply.Response response, Revision revision) {
-        Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
         boolean existed = request.method().equals("DELETE")
-                ? response.headers()
-                        .first(Header.EXISTED)
-                        .filter("true"::equals)
-                        .isPresent()
+                ? response.header(Header.EXISTED).filter("true"::equals).isPresent()
                 : response.status() == 200;
-        return applied(body, revision, existed);
+        return applied(response.json(), revision, existed);
     }
 
     private static WriteResult applied(Json body, Revision revision, boolean existed) {
@@ -102,7 +96,7 @@ public final class WriteReplies {
      * @param nowMillis the local time, in milliseconds since 1970
      */
     public static WriteReply<AtomicResult> atomic(List<Command> commands, long nowMillis, WireReply.Response response) {
-        Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
+        Json body = response.json();
         ProblemBody problem = ProblemBody.of(response);
         if (!response.isSuccess() && !isApplied(problem)) {
             int item = count(body, "item");
@@ -151,15 +145,11 @@ public final class WriteReplies {
     }
 
     private static OptionalLong sum(Json body) {
-        Optional<Long> sum = body.text("value").flatMap(WriteReplies::parseInteger);
-        return sum.map(OptionalLong::of).orElseGet(OptionalLong::empty);
-    }
-
-    private static Optional<Long> parseInteger(String digits) {
+        Optional<String> digits = body.text("value");
         try {
-            return Optional.of(Long.parseLong(digits));
-        } catch (NumberFormatException otherwise) {
-            return Optional.empty();
+            return digits.isPresent() ? OptionalLong.of(Long.parseLong(digits.get())) : OptionalLong.empty();
+        } catch (NumberFormatException notAnInteger) {
+            return OptionalLong.empty();
         }
     }
 

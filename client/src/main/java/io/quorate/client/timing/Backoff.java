@@ -41,8 +41,7 @@ public record Backoff(long firstMillis, long capMillis) {
      */
     public static long retryAfterMillis(WireReply reply) {
         return reply instanceof WireReply.Response response
-                ? response.headers()
-                        .first(Header.RETRY_AFTER)
+                ? response.header(Header.RETRY_AFTER)
                         .filter(seconds -> seconds.matches("\\d{1,9}"))
                         .map(seconds -> Long.parseLong(seconds) * 1_000)
                         .orElse(0L)

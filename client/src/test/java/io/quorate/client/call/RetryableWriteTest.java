@@ -9,6 +9,7 @@ import io.quorate.api.Explanation.ReplicaTimes;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.client.Refusal;
+import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.ConditionFailed;
@@ -78,8 +79,9 @@ class RetryableWriteTest {
         List<WireReply> refusals = List.of(
                 WorkerReplies.problem(Problem.NO_LEADER), WorkerReplies.problem(Problem.SESSION_ENDED), NOT_SENT);
         for (WireReply refusal : refusals) {
-            RetryableWrite<WriteResult> again =
-                    RetryableWrite.resent(KeyRequests.write(new Command.Add(KEY, 1)), "5-3-118; sequence=7; lowest=7");
+            RetryableWrite<WriteResult> again = RetryableWrite.of(
+                            KeyRequests.write(new Command.Add(KEY, 1)), "5-3-118; sequence=7; lowest=7")
+                    .resent();
             WriteResult result = again.onReply(refusal).orElseGet(again::finalResult);
             assertThat(result)
                     .isInstanceOfSatisfying(
@@ -87,19 +89,21 @@ class RetryableWriteTest {
                             unknown -> assertThat(unknown.detail())
                                     .contains("the header Quorate-Session: 5-3-118; sequence=7; lowest=7"));
         }
-        RetryableWrite<WriteResult> again = RetryableWrite.resent(KeyRequests.write(new Command.Add(KEY, 1)), "name");
+        RetryableWrite<WriteResult> again = RetryableWrite.of(KeyRequests.write(new Command.Add(KEY, 1)), "name")
+                .resent();
         assertThat(again.onReply(WorkerReplies.problem(Problem.CONDITION_FAILED)))
                 .contains(new ConditionFailed(Revision.NONE));
     }
 
     @Test
     void aSessionHeaderMarksAWriteAsResent() {
-        Retryable<WriteResult> numbered =
-                (Retryable<WriteResult>) ClientCalls.write(new Command.Add(KEY, 1), "5-3-118; sequence=7; lowest=7")
+        Retryable<WriteResult> numbered = (Retryable<WriteResult>)
+                ClientCalls.write(new Command.Add(KEY, 1), WriteOptions.usual().named("5-3-118; sequence=7; lowest=7"))
                         .call();
         assertThat(numbered.finalResult()).isInstanceOf(WriteResult.Unknown.class);
         Retryable<WriteResult> keyed = (Retryable<WriteResult>)
-                ClientCalls.write(new Command.Add(KEY, 1), "mine").call();
+                ClientCalls.write(new Command.Add(KEY, 1), WriteOptions.usual().named("mine"))
+                        .call();
         assertThat(keyed.finalResult()).isInstanceOf(NotApplied.class);
         Retryable<WriteResult> request = (Retryable<WriteResult>)
                 ClientCalls.write(new Command.Add(KEY, 1), new WriteResult.Unknown("mine", "-"))

@@ -7,6 +7,7 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
 import io.quorate.cli.Printable;
 import io.quorate.client.BatchItem;
+import io.quorate.client.protocol.BatchRequests;
 import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
 import io.quorate.server.text.TextDecoding;
@@ -177,19 +178,12 @@ final class BatchInput implements AutoCloseable {
     }
 
     private void addPending(BatchItem item) {
-        long bytes = bytes(item);
+        long bytes = BatchRequests.bytes(item);
         if (pending.size() == WriteRequest.MAX_COMMANDS || pendingBytes + bytes > MAX_BATCH_BYTES) {
             endBatch();
         }
         pending.add(item);
         pendingBytes += bytes;
-    }
-
-    private static long bytes(BatchItem item) {
-        long value = item instanceof BatchItem.Write(Command.Put put)
-                ? put.value().bytes().length()
-                : 0;
-        return item.key().length() + value;
     }
 
     private void endBatch() {
