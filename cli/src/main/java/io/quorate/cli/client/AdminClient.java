@@ -1,24 +1,50 @@
 package io.quorate.cli.client;
 
 import io.quorate.api.Problem;
+import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.http.controller.AdminApi;
 import io.quorate.server.http.controller.AdminJson;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** A typed client for the controller's admin API. Requests and responses are the records of {@link AdminApi}. */
+/**
+ * A typed client for the admin API of the first reachable controller. Requests and responses are the records of {@link
+ * AdminApi}. Thread-safe.
+ */
 public final class AdminClient implements AutoCloseable {
-    private final ClusterClient http;
+    private final Http http;
+    private final Set<String> controllers;
+    private final Duration timeout;
 
     /** One request, as an argument for code that polls or retries. */
     public interface Call<T> {
         T run() throws RequestFailedException;
     }
 
-    public AdminClient(ClusterClient http) {
-        this.http = http;
+    /**
+     * @param controllers their HTTP addresses
+     * @param timeout the timeout of one request
+     */
+    public AdminClient(List<String> controllers, Duration timeout, ConnectionSecurity security) {
+        this.http = new Http(security);
+        this.controllers = new CopyOnWriteArraySet<>(controllers);
+        this.timeout = timeout;
+    }
+
+    /** Percent-encodes everything except letters, digits and {@code -_.}. */
+    public static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A");
     }
 
     public AdminApi.Health health() throws RequestFailedException {
@@ -34,7 +60,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     public AdminApi.KeyRoute route(String key) throws RequestFailedException {
-        return get("/map?key=" + ClusterClient.encoded(key), AdminApi.KeyRoute.class);
+        return get("/map?key=" + encoded(key), AdminApi.KeyRoute.class);
     }
 
     public List<AdminApi.Event> events() throws RequestFailedException {
@@ -46,7 +72,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     public AdminApi.Plan plan(String parameter, String value) throws RequestFailedException {
-        return get("/admin/plan?" + parameter + "=" + ClusterClient.encoded(value), AdminApi.Plan.class);
+        return get("/admin/plan?" + parameter + "=" + encoded(value), AdminApi.Plan.class);
     }
 
     public AdminApi.BackupStatus backup() throws RequestFailedException {
@@ -64,27 +90,75 @@ public final class AdminClient implements AutoCloseable {
         return group;
     }
 
+    /** Adds the members as controllers to try if the earlier ones are unreachable. */
     public void addFallbacks(AdminApi.Group group) {
-        http.addFallbacks(
+        controllers.addAll(
                 group.controllers().stream().map(member -> member.address()).toList());
     }
 
     /** Creates or replaces a user or a role. */
     public AdminApi.Access put(String collection, String name, Object body) throws RequestFailedException {
-        String target = collection + "/" + ClusterClient.encoded(name);
-        return read("PUT", target, http.change("PUT", target, AdminJson.members(body)), AdminApi.Access.class);
+        return update("PUT", collection + "/" + encoded(name), body, AdminApi.Access.class);
     }
 
     public <T> T get(String target, Class<T> response) throws RequestFailedException {
-        return read("GET", target, http.controller(target), response);
+        return read("GET", target, json(target), response);
     }
 
     public <T> T post(String target, Object body, Class<T> response) throws RequestFailedException {
-        return read("POST", target, http.change("POST", target, AdminJson.members(body)), response);
+        return update("POST", target, body, response);
     }
 
     public void delete(String target) throws RequestFailedException {
-        http.delete(target);
+        toController("DELETE", target, Optional.empty());
+    }
+
+    /** Sends a GET whose response has no record in {@link AdminApi}. */
+    public JsonNode json(String target) throws RequestFailedException {
+        return toController("GET", target, Optional.empty()).json();
+    }
+
+    /** Sends one request to the first reachable worker, without routing or retries. */
+    public Http.Reply.Response worker(List<String> workers, Http.Request request) throws RequestFailedException {
+        return send("worker", workers, request, "; the request was not applied.");
+    }
+
+    private <T> T update(String method, String target, Object body, Class<T> response) throws RequestFailedException {
+        JsonNode json =
+                toController(method, target, Optional.of(AdminJson.write(body))).json();
+        return read(method, target, json, response);
+    }
+
+    private Http.Reply.Response toController(String method, String target, Optional<String> json)
+            throws RequestFailedException {
+        return send(
+                "controller",
+                controllers,
+                new Http.Request(method, target, json),
+                ": start one, or specify another with --controller or CONTROLLER. If a majority of the controllers is permanently lost, see 'quorate controller recover --help'.");
+    }
+
+    /** Only a GET moves on to the next node after a lost response, because any other request may have been applied. */
+    private Http.Reply.Response send(String role, Collection<String> nodes, Http.Request request, String advice)
+            throws RequestFailedException {
+        List<String> failures = new ArrayList<>();
+        for (String node : nodes) {
+            switch (http.send(node, request, timeout)) {
+                case Http.Reply.Response response
+                when response.isSuccess() -> {
+                    return response;
+                }
+                case Http.Reply.Response response -> throw RequestFailedException.fromResponse(response);
+                case Http.Reply.NotSent(String detail) -> failures.add(node + ": " + detail);
+                case Http.Reply.Lost(String detail)
+                when request.method().equals("GET") -> failures.add(node + ": " + detail);
+                case Http.Reply.Lost(String detail) ->
+                    throw RequestFailedException.noResponse(node + " did not respond (" + detail
+                            + "). The request may have been applied; check before you retry it.");
+            }
+        }
+        throw RequestFailedException.unreachable(
+                "No " + role + " is responding (" + String.join("; ", failures) + ")" + advice);
     }
 
     private static <T> T read(String method, String target, JsonNode body, Class<T> response)

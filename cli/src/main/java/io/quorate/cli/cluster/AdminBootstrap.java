@@ -3,7 +3,6 @@ package io.quorate.cli.cluster;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.http.CaCertificates;
@@ -45,8 +44,8 @@ final class AdminBootstrap {
         if (!plan.secure() || securityFiles.isAuthenticationRequired()) {
             return List.of();
         }
-        try (AdminClient cluster = new AdminClient(
-                new ClusterClient(plan.controllerAddresses(), REQUEST_TIMEOUT, securityFiles.connectionSecurity()))) {
+        try (AdminClient cluster =
+                new AdminClient(plan.controllerAddresses(), REQUEST_TIMEOUT, securityFiles.connectionSecurity())) {
             if (password == null) {
                 password = createAdministrator(cluster);
             }

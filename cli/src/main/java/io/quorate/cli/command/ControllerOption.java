@@ -1,7 +1,7 @@
 package io.quorate.cli.command;
 
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.SecurityFiles;
@@ -9,7 +9,6 @@ import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.http.Address;
 import io.quorate.client.http.CaCertificates;
 import io.quorate.client.http.ConnectionSecurity;
-import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +58,7 @@ public final class ControllerOption {
         return other;
     }
 
-    public ClusterClient client() throws InvalidSettingsException, CommandFailedException {
+    public AdminClient client() throws CommandFailedException {
         List<String> controllers = addresses();
         try {
             ConnectionSecurity security = ConnectionSecurity.of(
@@ -68,7 +67,7 @@ public final class ControllerOption {
                     controllers.stream()
                             .flatMap(url -> Address.parse(url).stream())
                             .toList());
-            return new ClusterClient(controllers, REQUEST_TIMEOUT, security);
+            return new AdminClient(controllers, REQUEST_TIMEOUT, security);
         } catch (IllegalArgumentException unusable) {
             throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
         }
@@ -117,7 +116,7 @@ public final class ControllerOption {
     }
 
     /** Returns the controllers' addresses, without a trailing slash. */
-    public List<String> addresses() throws InvalidSettingsException, CommandFailedException {
+    public List<String> addresses() throws CommandFailedException {
         if (controllers == null && (data != null || localSecureCluster().isPresent())) {
             return directory().existingPlan().controllerAddresses();
         }
@@ -128,7 +127,7 @@ public final class ControllerOption {
         for (String address : given.split(",", -1)) {
             addresses.add(Address.parse(address.strip())
                     .map(Address::toString)
-                    .orElseThrow(() -> new InvalidSettingsException("Invalid controller address '" + address
+                    .orElseThrow(() -> CommandFailedException.usage("Invalid controller address '" + address
                             + "'. Set --controller or CONTROLLER to a comma-separated list of URLs, such as"
                             + " http://10.0.0.1:8000.")));
         }

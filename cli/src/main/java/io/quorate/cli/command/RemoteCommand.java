@@ -4,7 +4,6 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
@@ -21,10 +20,10 @@ public abstract class RemoteCommand implements Callable<Integer> {
     }
 
     protected abstract void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException;
+            throws RequestFailedException, CommandFailedException;
 
     @Override
-    public Integer call() throws InvalidSettingsException, CommandFailedException {
+    public Integer call() throws CommandFailedException {
         try {
             execute(controller, output);
             return ExitCode.OK;

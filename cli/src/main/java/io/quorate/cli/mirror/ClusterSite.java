@@ -9,7 +9,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
@@ -26,15 +26,15 @@ import tools.jackson.databind.JsonNode;
  *
  * @param id the cluster's UUID when the mirror started
  */
-public record ClusterSite(String id, ClusterClient controllers, QuorateClient client) implements Site {
+public record ClusterSite(String id, AdminClient controllers, QuorateClient client) implements Site {
     /** Fetches the cluster's ID, and verifies that its feature level supports mirroring. */
-    public static ClusterSite of(ClusterClient controllers, QuorateClient client) throws RequestFailedException {
+    public static ClusterSite of(AdminClient controllers, QuorateClient client) throws RequestFailedException {
         return new ClusterSite(health(controllers).path("cluster").asString(""), controllers, client);
     }
 
     /** Requires the active controller, because a standby may not have applied a salvage yet. */
-    private static JsonNode health(ClusterClient controllers) throws RequestFailedException {
-        JsonNode health = controllers.controller("/health");
+    private static JsonNode health(AdminClient controllers) throws RequestFailedException {
+        JsonNode health = controllers.json("/health");
         if (!health.path("active").asBoolean(false)
                 || health.path("clusterLevel").asInt(0) < ClusterMap.REGIONS_LEVEL) {
             throw RequestFailedException.notApplied(

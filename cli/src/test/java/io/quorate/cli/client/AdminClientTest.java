@@ -46,8 +46,8 @@ class AdminClientTest implements RunningCluster.Events {
                 false,
                 this);
         cluster.start();
-        try (AdminClient admin = new AdminClient(
-                        new ClusterClient(cluster.plan().controllerAddresses(), TIMEOUT, ConnectionSecurity.DEFAULT));
+        try (AdminClient admin =
+                        new AdminClient(cluster.plan().controllerAddresses(), TIMEOUT, ConnectionSecurity.DEFAULT);
                 ExecutorService threads = Executors.newFixedThreadPool(ROLES)) {
             assertThat(cluster.awaitReady(TIMEOUT)).isEmpty();
             for (int poll = 0;

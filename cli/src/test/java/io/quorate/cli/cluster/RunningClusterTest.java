@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.Http;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.config.PropertiesFile;
@@ -35,8 +35,8 @@ class RunningClusterTest {
         int port = freePort();
         ClusterDirectory directory = new ClusterDirectory(root);
         RunningCluster cluster = start(directory, Optional.of(port), Map.of("PARTITIONS", "8"));
-        try (ClusterClient client =
-                new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
+        try (AdminClient client =
+                new AdminClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             put(client, "kept");
             assertThat(get(client)).isEqualTo("kept");
@@ -64,8 +64,8 @@ class RunningClusterTest {
         }
 
         RunningCluster again = start(directory, Optional.empty(), Map.of());
-        try (ClusterClient client =
-                new ClusterClient(again.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
+        try (AdminClient client =
+                new AdminClient(again.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(again.plan().partitions()).isEqualTo(8);
             assertThat(again.awaitReady(LIMIT)).isEmpty();
             assertThat(get(client)).isEqualTo("kept");
@@ -94,15 +94,15 @@ class RunningClusterTest {
         return cluster;
     }
 
-    private static void put(ClusterClient client, String value) throws Exception {
+    private static void put(AdminClient client, String value) throws Exception {
         client.worker(leader(client), new Http.Request("PUT", "/kv/k", Optional.of("{\"value\":\"" + value + "\"}")));
     }
 
-    private static List<String> leader(ClusterClient client) throws Exception {
-        return List.of(client.controller("/map?key=k").path("primary").asString());
+    private static List<String> leader(AdminClient client) throws Exception {
+        return List.of(client.json("/map?key=k").path("primary").asString());
     }
 
-    private static String get(ClusterClient client) throws Exception {
+    private static String get(AdminClient client) throws Exception {
         return client.worker(leader(client), new Http.Request("GET", "/kv/k", Optional.empty()))
                 .json()
                 .path("value")

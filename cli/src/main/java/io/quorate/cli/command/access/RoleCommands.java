@@ -2,7 +2,6 @@ package io.quorate.cli.command.access;
 
 import io.quorate.api.Problem;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
@@ -82,7 +81,7 @@ public final class RoleCommands extends CommandGroup {
 
         @Override
         protected void run(AdminClient admin, Output out) throws RequestFailedException {
-            admin.delete("/admin/roles/" + ClusterClient.encoded(name));
+            admin.delete("/admin/roles/" + AdminClient.encoded(name));
             out.print("deleted role " + name, Map.of("deleted", name));
         }
     }

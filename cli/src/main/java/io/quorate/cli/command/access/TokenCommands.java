@@ -1,7 +1,6 @@
 package io.quorate.cli.command.access;
 
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
@@ -67,7 +66,7 @@ public final class TokenCommands extends CommandGroup {
 
         @Override
         protected void run(AdminClient admin, Output out) throws RequestFailedException {
-            admin.delete("/admin/tokens/" + ClusterClient.encoded(id));
+            admin.delete("/admin/tokens/" + AdminClient.encoded(id));
             out.print("revoked token " + id, Map.of("deleted", id));
         }
     }

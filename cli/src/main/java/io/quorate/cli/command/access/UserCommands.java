@@ -2,7 +2,6 @@ package io.quorate.cli.command.access;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
@@ -82,7 +81,7 @@ public final class UserCommands extends CommandGroup {
 
         @Override
         protected void run(AdminClient admin, Output out) throws RequestFailedException {
-            admin.delete("/admin/users/" + ClusterClient.encoded(name));
+            admin.delete("/admin/users/" + AdminClient.encoded(name));
             out.print("deleted user " + name, Map.of("deleted", name));
         }
     }

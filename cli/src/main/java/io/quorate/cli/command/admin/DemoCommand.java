@@ -3,14 +3,11 @@ package io.quorate.cli.command.admin;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.command.RemoteCommand;
-import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.http.controller.AdminApi;
 import io.quorate.server.http.controller.AdminApi.KeyRoute;
 import io.quorate.server.http.controller.AdminJson;
@@ -28,7 +25,7 @@ import tools.jackson.databind.JsonNode;
         name = "demo",
         description =
                 "Demonstrates a failover on a running 'quorate up' cluster: writes a key, stops its leader, and restarts it.")
-public final class DemoCommand extends RemoteCommand {
+public final class DemoCommand extends AdminCommand {
     private static final String KEY = "demo-key";
     private static final String VALUE = "demo-value";
     private static final String NEXT_VALUE = "written while a worker is away";
@@ -38,17 +35,9 @@ public final class DemoCommand extends RemoteCommand {
     private static final long POLL_MILLIS = 200;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
-        try (ClusterClient client = cluster.client()) {
-            run(client, new AdminClient(client), out);
-        }
-    }
-
-    private void run(ClusterClient client, AdminClient admin, Output out)
-            throws RequestFailedException, CommandFailedException {
+    protected void run(AdminClient admin, Output out) throws RequestFailedException, CommandFailedException {
         ClusterControl cluster = new ClusterControl(directory());
-        Steps steps = new Steps(client, admin, out);
+        Steps steps = new Steps(admin, out);
         steps.showHealth();
         KeyRoute map = steps.showMapping();
         steps.write(3, VALUE);
@@ -76,7 +65,7 @@ public final class DemoCommand extends RemoteCommand {
     }
 
     /** The steps of the demo. Each prints its title and its result. */
-    private record Steps(ClusterClient client, AdminClient admin, Output out) {
+    private record Steps(AdminClient admin, Output out) {
         void showHealth() throws RequestFailedException {
             show("1. Health of the cluster", "health", admin.health());
         }
@@ -91,7 +80,7 @@ public final class DemoCommand extends RemoteCommand {
         }
 
         void write(int step, String value) throws RequestFailedException {
-            JsonNode response = client.worker(
+            JsonNode response = admin.worker(
                             replicaAddresses(admin.route(KEY)),
                             new Http.Request("PUT", "/kv/" + KEY, Optional.of(AdminJson.write(Map.of("value", value)))))
                     .json();
@@ -134,7 +123,7 @@ public final class DemoCommand extends RemoteCommand {
 
         private String readLocal(String worker) {
             try {
-                Http.Reply.Response response = client.worker(
+                Http.Reply.Response response = admin.worker(
                         List.of(worker),
                         new Http.Request("GET", "/kv/" + KEY + "?consistency=local", Optional.empty()));
                 return response.json().path("value").asString("");

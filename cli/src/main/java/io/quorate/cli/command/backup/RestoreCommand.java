@@ -21,7 +21,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Replay;
 import io.quorate.server.backup.RestorePoints;
-import io.quorate.server.config.InvalidSettingsException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -80,15 +79,14 @@ public final class RestoreCommand extends RemoteCommand {
     private boolean users;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
-        try (AdminClient admin = new AdminClient(cluster.client())) {
+    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
+        try (AdminClient admin = cluster.client()) {
             restore(cluster, new BackupOperations(admin, out::note), out);
         }
     }
 
     private void restore(ControllerOption cluster, BackupOperations operations, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+            throws RequestFailedException, CommandFailedException {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
                     "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");

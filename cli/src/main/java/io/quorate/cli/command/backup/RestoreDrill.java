@@ -6,7 +6,6 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
@@ -137,7 +136,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
                 Optional.of(CaCertificates.trusted(securityFiles().caCertificate())),
                 Optional.of(CredentialsFile.read(securityFiles().credentials()).credentials()),
                 List.of());
-        return new AdminClient(new ClusterClient(plan().controllerAddresses(), TIMEOUT, security));
+        return new AdminClient(plan().controllerAddresses(), TIMEOUT, security);
     }
 
     /**

@@ -3,7 +3,7 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
@@ -13,7 +13,6 @@ import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Refusal;
 import io.quorate.client.RetryPolicy;
 import io.quorate.client.routing.Router;
-import io.quorate.server.config.InvalidSettingsException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -63,7 +62,7 @@ public final class BulkClient {
 
     /** The number of attempts ends a call, not the deadline, which would cut a write short and leave it in doubt. */
     public static QuorateClient open(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+            throws RequestFailedException, CommandFailedException {
         return new WorkerOption()
                 .client(
                         cluster,
@@ -74,10 +73,9 @@ public final class BulkClient {
     }
 
     /** Returns {@link ClusterInfo#UNKNOWN} on failure; the first key request then retries and reports the error. */
-    public static ClusterInfo clusterInfo(ControllerOption cluster)
-            throws CommandFailedException, InvalidSettingsException {
-        try (ClusterClient controllers = cluster.client()) {
-            JsonNode map = controllers.controller("/map");
+    public static ClusterInfo clusterInfo(ControllerOption cluster) throws CommandFailedException {
+        try (AdminClient controllers = cluster.client()) {
+            JsonNode map = controllers.json("/map");
             return new ClusterInfo(
                     map.path("cluster").asString(""), map.path("partitions").asInt(0));
         } catch (RequestFailedException unavailable) {

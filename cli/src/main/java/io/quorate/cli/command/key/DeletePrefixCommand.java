@@ -3,7 +3,7 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
@@ -11,7 +11,6 @@ import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Refusal;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +35,7 @@ public final class DeletePrefixCommand extends RemoteCommand {
     private boolean yes;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
         if (!yes) {
             throw CommandFailedException.usage("This deletes every key that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
@@ -73,9 +71,9 @@ public final class DeletePrefixCommand extends RemoteCommand {
 
     /** A wrong address fails immediately. Any other error is left to the first deletion, which retries. */
     private static void requireReachable(ControllerOption cluster)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
-        try (ClusterClient controllers = cluster.client()) {
-            controllers.controller("/map");
+            throws RequestFailedException, CommandFailedException {
+        try (AdminClient controllers = cluster.client()) {
+            controllers.json("/map");
         } catch (RequestFailedException failure) {
             if (failure.isUnreachable()) {
                 throw failure;

@@ -14,7 +14,6 @@ import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.cli.transfer.JsonLinesTarget;
 import io.quorate.cli.transfer.StreamTarget;
 import io.quorate.client.QuorateClient;
-import io.quorate.server.config.InvalidSettingsException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -48,8 +47,7 @@ public final class ExportCommand extends RemoteCommand {
     private boolean resume;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out)
-            throws CommandFailedException, InvalidSettingsException {
+    protected void execute(ControllerOption cluster, Output out) throws CommandFailedException {
         location.validate();
         ProgressMeter meter = new ProgressMeter(out, resumeHint());
         Exporter run = new Exporter(meter);

@@ -17,7 +17,6 @@ import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
 import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.client.QuorateClient;
-import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.tls.InvalidCertificateException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,8 +90,7 @@ public final class ImportCommand extends RemoteCommand {
     private @Nullable Path redisKey;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
         location.validate();
         if (dryRun && resume) {
             throw CommandFailedException.usage(

@@ -8,7 +8,6 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
@@ -21,21 +20,20 @@ abstract class KeyClientCommand extends RemoteCommand {
     abstract void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */
-    void run(ControllerOption controller, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+    void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
         try (KeyClient client = new KeyClient(client(controller, _ -> {}))) {
             run(client, out);
         }
     }
 
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+            throws RequestFailedException, CommandFailedException {
         return worker.client(controller, settings);
     }
 
     @Override
     protected void execute(ControllerOption controller, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+            throws RequestFailedException, CommandFailedException {
         try {
             run(controller, out);
         } catch (RequestFailedException failure) {

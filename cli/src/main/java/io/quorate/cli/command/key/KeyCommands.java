@@ -3,14 +3,12 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.ReadResult;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -85,7 +83,7 @@ public final class KeyCommands {
             name = "keys",
             description = "Lists the keys of the cluster, or the keys stored on one worker. Without --worker,"
                     + " it fails if a partition is unavailable.")
-    public static final class Keys extends RemoteCommand {
+    public static final class Keys extends AdminCommand {
         private static final int PAGE = 1_000;
 
         @Option(names = "--worker", paramLabel = "ID", description = "Lists only the keys stored on this worker.")
@@ -102,17 +100,10 @@ public final class KeyCommands {
         private @Nullable String prefixArgument;
 
         @Override
-        protected void execute(ControllerOption cluster, Output out)
-                throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        protected void run(AdminClient client, Output out) throws RequestFailedException, CommandFailedException {
             if (prefixOption != null && prefixArgument != null) {
                 throw CommandFailedException.usage("Specify the prefix either as an argument or with --prefix.");
             }
-            try (ClusterClient client = cluster.client()) {
-                list(client, out);
-            }
-        }
-
-        private void list(ClusterClient client, Output out) throws RequestFailedException {
             Optional<String> cursor = Optional.empty();
             do {
                 JsonNode page = page(client, cursor);
@@ -128,16 +119,15 @@ public final class KeyCommands {
          * The cluster's keys are read from the leaders, because a union of replicas can miss partitions and recent
          * writes.
          */
-        private JsonNode page(ClusterClient client, Optional<String> cursor) throws RequestFailedException {
+        private JsonNode page(AdminClient client, Optional<String> cursor) throws RequestFailedException {
             String prefix = prefixArgument != null ? prefixArgument : Objects.requireNonNullElse(prefixOption, "");
-            String query = "limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix)
-                    + cursor.map(from -> "&cursor=" + ClusterClient.encoded(from))
-                            .orElse("");
+            String query = "limit=" + PAGE + "&prefix=" + AdminClient.encoded(prefix)
+                    + cursor.map(from -> "&cursor=" + AdminClient.encoded(from)).orElse("");
             if (worker != null) {
-                return client.controller("/ui/api/keys?" + query + "&worker=" + ClusterClient.encoded(worker));
+                return client.json("/ui/api/keys?" + query + "&worker=" + AdminClient.encoded(worker));
             }
             try {
-                return client.controller("/ui/api/kv?" + query);
+                return client.json("/ui/api/kv?" + query);
             } catch (RequestFailedException failure) {
                 throw failure.exitCode() == ExitCode.UNREACHABLE && !failure.isUnreachable()
                         ? failure.withAdvice("The list is incomplete. 'quorate keys --worker ID' lists the keys"

@@ -16,7 +16,6 @@ import io.quorate.cli.mirror.Mirror;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.Refusal;
-import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.peer.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,8 +91,7 @@ public final class MirrorCommand extends RemoteCommand {
     private @Nullable String metrics;
 
     @Override
-    protected void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+    protected void execute(ControllerOption cluster, Output out) throws RequestFailedException, CommandFailedException {
         ClusterSite source = site(cluster);
         ClusterSite target = targetSite();
         if (source.id().equals(target.id())) {
@@ -130,18 +128,17 @@ public final class MirrorCommand extends RemoteCommand {
                 throw RequestFailedException.of(why);
             }
             return site;
-        } catch (RequestFailedException | InvalidSettingsException failure) {
+        } catch (RequestFailedException | CommandFailedException failure) {
             throw new CommandFailedException(
-                    failure instanceof RequestFailedException refused ? refused.exitCode() : ExitCode.USAGE,
+                    failure instanceof RequestFailedException request ? request.exitCode() : ExitCode.USAGE,
                     String.valueOf(failure.getMessage())
                             .replace("--controller or CONTROLLER", "--to")
                             .replace("--credentials or CREDENTIALS", "--to-credentials")
-                            .replace("--ca", "--to-ca"));
+                            .replace("(see --ca)", "(see --to-ca)"));
         }
     }
 
-    private static ClusterSite site(ControllerOption cluster)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+    private static ClusterSite site(ControllerOption cluster) throws RequestFailedException, CommandFailedException {
         return ClusterSite.of(
                 cluster.client(),
                 new WorkerOption()

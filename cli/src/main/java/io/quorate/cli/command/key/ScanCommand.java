@@ -14,7 +14,6 @@ import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Refusal;
-import io.quorate.server.config.InvalidSettingsException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,8 +68,7 @@ public final class ScanCommand extends KeyClientCommand {
     private CommandSpec spec = CommandSpec.create();
 
     @Override
-    void run(ControllerOption controller, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+    void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
         if (limit != null && limit < 1) {
             throw CommandFailedException.usage("--limit must be at least 1.");
         }

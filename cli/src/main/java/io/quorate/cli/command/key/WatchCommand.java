@@ -14,7 +14,6 @@ import io.quorate.client.Watch;
 import io.quorate.client.WatchEndedException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
-import io.quorate.server.config.InvalidSettingsException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public final class WatchCommand extends RemoteCommand {
 
     @Override
     protected void execute(ControllerOption controller, Output out)
-            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
+            throws RequestFailedException, CommandFailedException {
         try (QuorateClient client = worker.client(controller)) {
             ShutdownHook end = ShutdownHook.graceful(() -> stopOnSignal(out));
             try (Watch watch = client.watch(options())) {

@@ -7,7 +7,6 @@ import io.quorate.cli.command.ControllerOption;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.routing.Router;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,8 +19,7 @@ final class WorkerOption {
             description = "The worker to send requests to. Default: chosen from the partition map.")
     private @Nullable String worker;
 
-    QuorateClient client(ControllerOption controller)
-            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
+    QuorateClient client(ControllerOption controller) throws RequestFailedException, CommandFailedException {
         return client(controller, _ -> {});
     }
 
@@ -31,7 +29,7 @@ final class WorkerOption {
      * @param settings overrides the client's defaults
      */
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
+            throws RequestFailedException, CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder().maxResponseBytes(ValueFile.MAX_BYTES);
         try {
             if (worker == null) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterRequest;
@@ -96,14 +95,14 @@ class RestoreDrillTest implements RunningCluster.Events {
                 false,
                 this);
         cluster.start();
-        try (ClusterClient client =
-                new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
+        try (AdminClient client =
+                new AdminClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             client.worker(
                     List.of(cluster.plan().http(cluster.plan().node("w1").orElseThrow())),
                     new Http.Request("PUT", "/kv/k?ttl=10h", Optional.of("{\"value\":\"v\"}")));
             String target = root.resolve("backup").toString();
-            new BackupOperations(new AdminClient(client), _ -> {})
+            new BackupOperations(client, _ -> {})
                     .start(new AdminApi.StartBackup(target, Optional.empty(), Optional.empty()));
             return target;
         } finally {
