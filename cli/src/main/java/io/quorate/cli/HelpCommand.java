@@ -23,8 +23,8 @@ final class HelpCommand implements Callable<Integer> {
         for (String word : words) {
             CommandLine next = command.getSubcommands().get(word);
             if (next == null) {
-                throw new CommandFailedException(
-                        ExitCode.USAGE, Printable.of(UsageErrors.unknownCommand(command.getCommandSpec(), word)));
+                throw CommandFailedException.usage(
+                        Printable.of(UsageErrors.unknownCommand(command.getCommandSpec(), word)));
             }
             command = next;
         }

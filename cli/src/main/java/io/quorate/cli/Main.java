@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.command.CommandGroup;
 import io.quorate.server.backup.BackupException;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.tls.InvalidCertificateException;
@@ -29,10 +30,7 @@ import picocli.CommandLine.Command;
         versionProvider = VersionCommand.class,
         description = "A distributed, strongly consistent key-value store with automatic failover.",
         scope = CommandLine.ScopeType.INHERIT)
-public final class Main implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
-
+public final class Main extends CommandGroup {
     public static void main(String[] arguments) {
         SystemTrustStore.select();
         System.exit(run(new FileOutputStream(FileDescriptor.out), arguments));
@@ -102,10 +100,5 @@ public final class Main implements Runnable {
         command.getErr().println(failure.getMessage());
         command.getErr().flush();
         return code;
-    }
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
     }
 }

@@ -2,10 +2,8 @@ package io.quorate.cli.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.api.Lifetime;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.api.Value;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
@@ -78,24 +76,8 @@ public final class KeyClient implements AutoCloseable {
         };
     }
 
-    public WriteResult.Applied put(Bytes key, Value value, Lifetime ttl, Terms terms) throws RequestFailedException {
-        return write(new Command.Put(key, value, terms.condition(), ttl), terms.options());
-    }
-
-    public WriteResult.Applied delete(Bytes key, Terms terms) throws RequestFailedException {
-        return write(new Command.Delete(key, terms.condition()), terms.options());
-    }
-
-    public WriteResult.Applied add(Bytes key, long amount, Terms terms) throws RequestFailedException {
-        return write(new Command.Add(key, amount, terms.condition()), terms.options());
-    }
-
-    public WriteResult.Applied expire(Bytes key, Lifetime ttl, Terms terms) throws RequestFailedException {
-        return write(new Command.Retime(key, ttl, terms.condition()), terms.options());
-    }
-
     /** Uses an idempotency key: a command writes only once, and a session would cost another round trip. */
-    private WriteResult.Applied write(Command command, WriteOptions options) throws RequestFailedException {
+    public WriteResult.Applied write(Command command, WriteOptions options) throws RequestFailedException {
         WriteOptions idempotent = options.idempotencyKey().isPresent()
                 ? options
                 : options.named(UUID.randomUUID().toString());
@@ -134,7 +116,7 @@ public final class KeyClient implements AutoCloseable {
         try {
             return call.get();
         } catch (IllegalArgumentException invalid) {
-            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, String.valueOf(invalid.getMessage()));
+            throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
         }
     }
 

@@ -40,6 +40,11 @@ public final class RequestFailedException extends Exception {
                 problem.exitCode(), problem.type(), NOT_APPLIED, problem.retryable(), message);
     }
 
+    /** The arguments are invalid, so the request fails as if the cluster had rejected it. */
+    public static RequestFailedException badRequest(String message) {
+        return notApplied(Problem.BAD_REQUEST, message);
+    }
+
     /** The request was definitely not applied. */
     public static RequestFailedException notApplied(Refusal refusal) {
         return refusal.type().equals(Refusal.UNREACHED)

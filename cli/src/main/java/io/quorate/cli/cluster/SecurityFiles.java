@@ -101,7 +101,7 @@ public record SecurityFiles(Path root) {
     }
 
     /** Returns a client configuration that trusts the CA and uses the administrator's token once it exists. */
-    ConnectionSecurity connectionSecurity() throws CommandFailedException {
+    public ConnectionSecurity connectionSecurity() throws CommandFailedException {
         Path file = isAuthenticationRequired() ? credentials() : pendingCredentials();
         return ConnectionSecurity.of(
                 Optional.of(CaCertificates.trusted(caCertificate())),

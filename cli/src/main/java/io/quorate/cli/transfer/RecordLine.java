@@ -151,10 +151,7 @@ final class RecordLine {
         if (type.isMissingNode()) {
             return object.has("value") ? new Value(bytes, "", ValueForm.JSON) : Value.raw(bytes, Value.OCTET_STREAM);
         }
-        boolean valid = type.isString()
-                && type.stringValue().length() <= Limits.MAX_CONTENT_TYPE_BYTES
-                && type.stringValue().chars().allMatch(c -> c >= ' ' && c < 0x7F);
-        if (!valid) {
+        if (!type.isString() || !Value.isStorableType(type.stringValue())) {
             throw new InvalidRecordException("contentType must be a string of at most " + Limits.MAX_CONTENT_TYPE_BYTES
                     + " printable ASCII characters");
         }

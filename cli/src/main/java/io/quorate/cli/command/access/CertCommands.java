@@ -2,6 +2,7 @@ package io.quorate.cli.command.access;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Output;
 import io.quorate.server.tls.CertificateAuthority;
 import io.quorate.server.tls.InvalidCertificateException;
@@ -15,10 +16,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate cert}: creates TLS certificates. */
 @Command(
@@ -30,15 +29,7 @@ import picocli.CommandLine.Spec;
             CertCommands.Controller.class,
             CertCommands.User.class
         })
-public final class CertCommands implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-    }
-
+public final class CertCommands extends CommandGroup {
     @Command(
             name = "authority",
             description = {

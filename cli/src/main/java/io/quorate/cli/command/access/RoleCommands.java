@@ -1,6 +1,5 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.api.Problem;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
@@ -29,7 +28,7 @@ public final class RoleCommands extends CommandGroup {
     /** Fails like a request that the controller rejected, but with a message in terms of the command line. */
     static void require(boolean valid, String message) throws RequestFailedException {
         if (!valid) {
-            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, message);
+            throw RequestFailedException.badRequest(message);
         }
     }
 

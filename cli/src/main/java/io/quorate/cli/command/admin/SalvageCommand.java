@@ -1,6 +1,5 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
@@ -40,8 +39,8 @@ public final class SalvageCommand extends AdminCommand {
             if (!out.isJson() && (!plan.losses().isEmpty() || !plan.warnings().isEmpty())) {
                 out.line(text(plan, "Nothing was changed, and this plan cannot run yet."));
             }
-            throw RequestFailedException.notApplied(
-                    Problem.BAD_REQUEST, Sentence.terminated(plan.problem().get()));
+            throw RequestFailedException.badRequest(
+                    Sentence.terminated(plan.problem().get()));
         }
         String next = confirmed
                 ? "The salvage is complete. 'quorate status' keeps a record of it."

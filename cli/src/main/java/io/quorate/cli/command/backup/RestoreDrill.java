@@ -18,8 +18,6 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.client.http.CaCertificates;
-import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.access.Secrets;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
@@ -132,11 +130,8 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     }
 
     AdminClient administrator() throws CommandFailedException {
-        ConnectionSecurity security = ConnectionSecurity.of(
-                Optional.of(CaCertificates.trusted(securityFiles().caCertificate())),
-                Optional.of(CredentialsFile.read(securityFiles().credentials()).credentials()),
-                List.of());
-        return new AdminClient(plan().controllerAddresses(), TIMEOUT, security);
+        return new AdminClient(
+                plan().controllerAddresses(), TIMEOUT, securityFiles().connectionSecurity());
     }
 
     /**

@@ -9,7 +9,6 @@ import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.client.ReadResult;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -55,13 +54,9 @@ public final class KeyCommands {
         }
 
         private Map<String, Object> json(ReadResult.Found found) {
-            Bytes bytes = found.value().bytes();
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("key", key);
-            bytes.asUtf8()
-                    .ifPresentOrElse(
-                            text -> json.put("value", text),
-                            () -> json.put("valueBase64", Base64.getEncoder().encodeToString(bytes.toArray())));
+            KeyText.putBytes(json, "value", found.value().bytes());
             json.put("revision", found.revision().toString());
             found.timeToLive()
                     .ifPresent(left -> json.put("expiresMillis", System.currentTimeMillis() + left.toMillis()));

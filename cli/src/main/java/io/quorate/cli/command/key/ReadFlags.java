@@ -3,7 +3,6 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Consistency;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
-import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.ReadOptions;
@@ -38,7 +37,7 @@ final class ReadFlags {
         try {
             return new ReadOptions(consistency(), staleness(), minimum());
         } catch (IllegalArgumentException e) {
-            throw invalid(String.valueOf(e.getMessage()));
+            throw RequestFailedException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
@@ -47,7 +46,9 @@ final class ReadFlags {
             case "linearizable" -> Consistency.LINEARIZABLE;
             case "bounded" -> Consistency.BOUNDED;
             case "local" -> Consistency.LOCAL;
-            default -> throw invalid("Unknown consistency '" + consistency + "'. Use linearizable, bounded or local.");
+            default ->
+                throw RequestFailedException.badRequest(
+                        "Unknown consistency '" + consistency + "'. Use linearizable, bounded or local.");
         };
     }
 
@@ -58,8 +59,9 @@ final class ReadFlags {
         if (LifetimeText.parse(maxStaleness).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
             return Optional.of(Duration.ofMillis(millis));
         }
-        throw invalid("--max-staleness must be an integer with the unit ms, s, m or h, from 1ms to 1h, not '"
-                + maxStaleness + "'.");
+        throw RequestFailedException.badRequest(
+                "--max-staleness must be an integer with the unit ms, s, m or h, from 1ms to 1h, not '" + maxStaleness
+                        + "'.");
     }
 
     private Optional<Revision> minimum() throws RequestFailedException {
@@ -68,12 +70,9 @@ final class ReadFlags {
         }
         Optional<Revision> revision = Revision.parse(minRevision.replace("\"", ""));
         if (revision.isEmpty()) {
-            throw invalid("--min-revision must be a revision such as 7-41, not '" + minRevision + "'.");
+            throw RequestFailedException.badRequest(
+                    "--min-revision must be a revision such as 7-41, not '" + minRevision + "'.");
         }
         return revision;
-    }
-
-    private static RequestFailedException invalid(String message) {
-        return RequestFailedException.notApplied(Problem.BAD_REQUEST, message);
     }
 }

@@ -65,9 +65,10 @@ public final class WatchCommand extends RemoteCommand {
     @Override
     protected void execute(ControllerOption controller, Output out)
             throws RequestFailedException, CommandFailedException {
-        try (QuorateClient client = worker.client(controller)) {
+        WatchOptions options = new WatchOptions(Bytes.utf8(prefix), Optional.ofNullable(from), !withoutValues);
+        try (QuorateClient client = worker.client(controller, _ -> {})) {
             ShutdownHook end = ShutdownHook.graceful(() -> stopOnSignal(out));
-            try (Watch watch = client.watch(options())) {
+            try (Watch watch = client.watch(options)) {
                 print(watch, out);
                 printPosition(out);
             } catch (WatchEndedException ended) {
@@ -78,11 +79,6 @@ public final class WatchCommand extends RemoteCommand {
         }
     }
 
-    private WatchOptions options() {
-        WatchOptions options = new WatchOptions(Bytes.utf8(prefix), Optional.ofNullable(from), true);
-        return withoutValues ? options.withoutValues() : options;
-    }
-
     private void print(Watch watch, Output out) {
         ZoneId zone = ZoneId.systemDefault();
         for (WatchEvent event : watch) {
@@ -90,8 +86,8 @@ public final class WatchCommand extends RemoteCommand {
             try {
                 if (out.isJson()) {
                     out.print("", WatchLines.json(event));
-                } else {
-                    WatchLines.text(event, zone).ifPresent(out::line);
+                } else if (event instanceof WatchEvent.Change change) {
+                    out.line(WatchLines.text(change, zone));
                 }
                 if (out.isClosed()) {
                     return;

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Value;
 import io.quorate.client.WatchEvent;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -16,27 +17,16 @@ final class WatchLines {
 
     private WatchLines() {}
 
-    /** Returns the tab-separated time, event type, key, value and revision, or empty for a progress event. */
-    static Optional<String> text(WatchEvent event, ZoneId zone) {
-        return switch (event) {
-            case WatchEvent.Put put ->
-                Optional.of(columns(
-                        put,
-                        zone,
-                        put.value().map(value -> KeyText.printable(value.bytes(), KeyText.MAX_VALUE_CHARS))));
-            case WatchEvent.Deleted deleted -> Optional.of(columns(deleted, zone, Optional.empty()));
-            case WatchEvent.Expired expired -> Optional.of(columns(expired, zone, Optional.empty()));
-            case WatchEvent.Progress _ -> Optional.empty();
-        };
-    }
-
-    private static String columns(WatchEvent.Change change, ZoneId zone, Optional<String> value) {
+    /** Returns the tab-separated time, event type, key, value and revision. */
+    static String text(WatchEvent.Change change, ZoneId zone) {
+        Optional<Value> value = change instanceof WatchEvent.Put put ? put.value() : Optional.empty();
         return String.join(
                 "\t",
                 TIME.format(Instant.ofEpochMilli(change.timeMillis()).atZone(zone)),
                 name(change),
                 KeyText.onOneLine(change.key()),
-                value.orElse(""),
+                value.map(stored -> KeyText.printable(stored.bytes(), KeyText.MAX_VALUE_CHARS))
+                        .orElse(""),
                 change.revision().toString());
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
@@ -19,10 +18,6 @@ final class WorkerOption {
             description = "The worker to send requests to. Default: chosen from the partition map.")
     private @Nullable String worker;
 
-    QuorateClient client(ControllerOption controller) throws RequestFailedException, CommandFailedException {
-        return client(controller, _ -> {});
-    }
-
     /**
      * Returns a client for the given worker or, without {@code --worker}, for the whole cluster.
      *
@@ -39,7 +34,7 @@ final class WorkerOption {
             }
             controller.configureSecurity(builder);
         } catch (IllegalArgumentException noAddress) {
-            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, String.valueOf(noAddress.getMessage()));
+            throw RequestFailedException.badRequest(String.valueOf(noAddress.getMessage()));
         }
         settings.accept(builder);
         return builder.build();

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Bytes;
+import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
@@ -12,7 +12,7 @@ import io.quorate.client.WriteResult.Copies;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,6 +22,12 @@ public final class WriteCommands {
     private static final Copies NOT_REPORTED = new Copies(0, 0, 0);
 
     private WriteCommands() {}
+
+    /** A write of one key, with the options that all writes share. */
+    abstract static class WriteCommand extends SingleKeyCommand {
+        @Mixin
+        WriteFlags flags = new WriteFlags();
+    }
 
     private static String written(Applied applied) {
         Copies copies = applied.copies().orElse(NOT_REPORTED);
@@ -52,8 +58,8 @@ public final class WriteCommands {
     }
 
     /** {@code quorate put}. */
-    @Command(name = "put", description = "Writes a key; returns when the write quorum has it on disk.")
-    public static final class Put extends SingleKeyCommand {
+    @CommandLine.Command(name = "put", description = "Writes a key; returns when the write quorum has it on disk.")
+    public static final class Put extends WriteCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value, as text.")
         private @Nullable String value;
 
@@ -75,13 +81,11 @@ public final class WriteCommands {
                 description = "The key's time to live, such as 500ms, 30s, 10m, 2h or 7d. Default: no expiry.")
         private @Nullable String ttl;
 
-        @Mixin
-        private WriteFlags options = new WriteFlags();
-
         @Override
         void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
             Lifetime lifetime = ttl == null ? Lifetime.FOREVER : WriteFlags.parseTtl(ttl);
-            Applied applied = client.put(keyBytes(), value(), lifetime, options.terms());
+            Applied applied =
+                    client.write(new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
             print(out, "written, " + written(applied), json(key, applied), applied);
         }
 
@@ -93,17 +97,16 @@ public final class WriteCommands {
             if (value != null) {
                 return Value.json(value);
             }
-            Bytes bytes = new ValueFile(String.valueOf(file)).read();
-            return Value.raw(bytes, contentType);
+            return Value.raw(new ValueFile(String.valueOf(file)).read(), contentType);
         }
     }
 
     /** {@code quorate add}. */
-    @Command(
+    @CommandLine.Command(
             name = "add",
             description =
                     "Atomically adds to the integer stored at a key, and prints the sum. A missing key counts as 0.")
-    public static final class Add extends SingleKeyCommand {
+    public static final class Add extends WriteCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "N",
@@ -111,45 +114,39 @@ public final class WriteCommands {
                 description = "The increment; put '--' before a negative number. Default: ${DEFAULT-VALUE}.")
         private long amount;
 
-        @Mixin
-        private WriteFlags options = new WriteFlags();
-
         @Override
         void run(KeyClient client, Output out) throws RequestFailedException {
-            Applied applied = client.add(keyBytes(), amount, options.terms());
+            Applied applied = client.write(new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
             String sum = applied.sum().isPresent() ? Long.toString(applied.sum().getAsLong()) : "";
             print(out, sum, json(key, applied), applied);
         }
     }
 
     /** {@code quorate expire}. */
-    @Command(name = "expire", description = "Sets or removes a key's TTL without changing its value.")
-    public static final class Expire extends SingleKeyCommand {
+    @CommandLine.Command(name = "expire", description = "Sets or removes a key's TTL without changing its value.")
+    public static final class Expire extends WriteCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "TIME",
                 description = "The new TTL, such as 500ms, 30s, 10m, 2h or 7d; none removes it.")
         private String ttl = "";
 
-        @Mixin
-        private WriteFlags options = new WriteFlags();
-
         @Override
         void run(KeyClient client, Output out) throws RequestFailedException {
-            Applied applied = client.expire(keyBytes(), WriteFlags.parseTtl(ttl), options.terms());
+            Command expire = new Command.Retime(keyBytes(), WriteFlags.parseTtl(ttl), flags.condition());
+            Applied applied = client.write(expire, flags.options());
             print(out, "changed, " + written(applied), json(key, applied), applied);
         }
     }
 
     /** {@code quorate del}. */
-    @Command(name = "del", description = "Deletes a key; returns when the write quorum has the deletion on disk.")
-    public static final class Del extends SingleKeyCommand {
-        @Mixin
-        private WriteFlags options = new WriteFlags();
-
+    @CommandLine.Command(
+            name = "del",
+            description = "Deletes a key; returns when the write quorum has the deletion on disk.")
+    public static final class Del extends WriteCommand {
         @Override
         void run(KeyClient client, Output out) throws RequestFailedException {
-            Applied applied = client.delete(keyBytes(), options.terms());
+            Applied applied = client.write(new Command.Delete(keyBytes(), flags.condition()), flags.options());
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("key", key);
             json.put("existed", applied.existed());

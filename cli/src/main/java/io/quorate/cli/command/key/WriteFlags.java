@@ -3,11 +3,10 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
-import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.client.Terms;
+import io.quorate.client.WriteOptions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -65,10 +64,12 @@ final class WriteFlags {
         }
     }
 
-    Terms terms() throws RequestFailedException {
-        return new Terms(
-                conditionFlags == null ? Condition.ALWAYS : conditionFlags.condition(),
-                new io.quorate.client.WriteOptions(Optional.ofNullable(idempotencyKey), acks(), explain));
+    Condition condition() {
+        return conditionFlags == null ? Condition.ALWAYS : conditionFlags.condition();
+    }
+
+    WriteOptions options() throws RequestFailedException {
+        return new WriteOptions(Optional.ofNullable(idempotencyKey), acks(), explain);
     }
 
     private int acks() throws RequestFailedException {
@@ -79,8 +80,7 @@ final class WriteFlags {
             return WriteRequest.ALL;
         }
         if (!acks.matches("[1-9]\\d?")) {
-            throw RequestFailedException.notApplied(
-                    Problem.BAD_REQUEST,
+            throw RequestFailedException.badRequest(
                     "--acks must be a number of replicas from 1 to 99, or all, not '" + acks + "'.");
         }
         return Integer.parseInt(acks);
@@ -90,8 +90,7 @@ final class WriteFlags {
     static Lifetime parseTtl(String text) throws RequestFailedException {
         Optional<Lifetime> lifetime = LifetimeText.parse(text);
         if (lifetime.isEmpty()) {
-            throw RequestFailedException.notApplied(
-                    Problem.BAD_REQUEST,
+            throw RequestFailedException.badRequest(
                     "A TTL must be an integer with the unit ms, s, m, h or d, from 1ms to 36525d, or" + " none, not '"
                             + text + "'. A number without a unit is in seconds.");
         }

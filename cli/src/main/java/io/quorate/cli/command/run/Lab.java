@@ -55,7 +55,7 @@ public final class Lab implements Callable<Integer> {
     public Integer call() throws CommandFailedException, InterruptedException {
         String fragment = fragment();
         if (port < 0 || port > MAX_PORT) {
-            throw new CommandFailedException(ExitCode.USAGE, "--port must be from 0 to " + MAX_PORT + ".");
+            throw CommandFailedException.usage("--port must be from 0 to " + MAX_PORT + ".");
         }
         // Loads the core's classes while the server and the browser start.
         Thread.ofPlatform()
@@ -73,7 +73,6 @@ public final class Lab implements Callable<Integer> {
             Thread.currentThread().join();
         } catch (IOException e) {
             throw new CommandFailedException(
-                    ExitCode.FAILED,
                     ("Cannot listen on %s:%s (%s). Use the lab that is already running there, or change"
                                     + " --port or --bind.")
                             .formatted(bind, port, e.getMessage()));
@@ -88,7 +87,7 @@ public final class Lab implements Callable<Integer> {
             var _ = new LabLink(text);
             return text.isEmpty() ? "" : "#" + text;
         } catch (BadLinkException bad) {
-            throw new CommandFailedException(ExitCode.USAGE, String.valueOf(bad.getMessage()));
+            throw CommandFailedException.usage(String.valueOf(bad.getMessage()));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.ExitCode;
 import io.quorate.simulation.SeedRun;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,7 +44,7 @@ final class ParallelSeeds implements AutoCloseable {
             return Optional.of(first.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailedException(ExitCode.FAILED, "Interrupted.");
+            throw new CommandFailedException("Interrupted.");
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause());
         }

@@ -265,7 +265,7 @@ public final class Simulate implements Callable<Integer> {
             printResult(run, report);
             return report.failure().isPresent() ? ExitCode.VIOLATION : ExitCode.OK;
         } catch (IOException e) {
-            throw new CommandFailedException(ExitCode.FAILED, "Cannot write the trace: " + e.getMessage());
+            throw new CommandFailedException("Cannot write the trace: " + e.getMessage());
         }
     }
 
