@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
@@ -77,17 +78,10 @@ public final class Http implements AutoCloseable {
             return new Reply.NotSent("the host name cannot be resolved");
         }
         request.json().ifPresent(json -> builder.header("Content-Type", "application/json"));
-        return send(builder.method(
-                request.method(),
-                request.json()
-                        .map(HttpRequest.BodyPublishers::ofString)
-                        .orElseGet(HttpRequest.BodyPublishers::noBody)));
-    }
-
-    private Reply send(HttpRequest.Builder builder) {
-        HttpRequest request = builder.build();
+        builder.method(
+                request.method(), request.json().map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody));
         try {
-            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(builder.build(), HttpResponse.BodyHandlers.ofString());
             return new Reply.Response(response.statusCode(), response.body());
         } catch (SSLHandshakeException e) {
             return new Reply.NotSent(CaCertificates.reason(e) + " (see --ca)");

@@ -72,8 +72,7 @@ final class AdminBootstrap {
         ConnectionSecurity anonymous = ConnectionSecurity.of(
                 Optional.of(CaCertificates.trusted(securityFiles.caCertificate())), Optional.empty(), List.of());
         try (Http http = new Http(anonymous)) {
-            return plan.nodes().stream()
-                    .filter(NodePlan::isWorker)
+            return plan.workerNodes().stream()
                     .filter(worker -> !(http.get(plan.http(worker), "/keys?limit=1", REQUEST_TIMEOUT)
                                     instanceof Http.Reply.Response response
                             && response.status() == Problem.UNAUTHENTICATED.httpStatus()))

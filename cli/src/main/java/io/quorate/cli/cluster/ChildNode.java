@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A node in a child process. It survives its parent, and a later {@code up --processes} adopts it. */
 final class ChildNode implements Node {
@@ -139,12 +140,17 @@ final class ChildNode implements Node {
     }
 
     private synchronized void stopProcess() {
-        directory.liveProcess().ifPresent(ChildNode::terminate);
+        stop(directory);
         process = null;
+    }
+
+    /** Terminates the process that the directory records, if it is alive, and deletes the record. */
+    static void stop(NodeDirectory directory) {
+        directory.liveProcess().ifPresent(ChildNode::terminate);
         try {
             directory.removeProcessFiles();
         } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ChildNode.class).debug("Could not delete process.json of {}", id(), e);
+            LoggerFactory.getLogger(ChildNode.class).debug("Could not delete process.json of {}", directory.id(), e);
         }
     }
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -49,12 +48,10 @@ public final class ClusterControl {
         if (up.isPresent()) {
             return ControlPort.call(up.get(), "stop", id, REQUEST_TIMEOUT_MILLIS);
         }
-        Optional<NodeProcess> process = directory.node(id).liveProcess();
-        if (process.isEmpty()) {
+        if (directory.node(id).liveProcess().isEmpty()) {
             return id + " is not running";
         }
-        ChildNode.terminate(process.get());
-        removeProcessFiles(directory.node(id));
+        ChildNode.stop(directory.node(id));
         return id + " is stopped";
     }
 
@@ -158,30 +155,9 @@ public final class ClusterControl {
     }
 
     private static int terminate(List<NodeDirectory> nodes) {
-        List<Thread> threads = new ArrayList<>();
-        for (NodeDirectory node : nodes) {
-            node.liveProcess()
-                    .ifPresent(process -> threads.add(Thread.ofPlatform().start(() -> {
-                        ChildNode.terminate(process);
-                        removeProcessFiles(node);
-                    })));
-        }
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return threads.size();
-    }
-
-    private static void removeProcessFiles(NodeDirectory node) {
-        try {
-            node.removeProcessFiles();
-        } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ClusterControl.class)
-                    .debug("Could not delete process.json of {}", node.id(), e);
-        }
+        List<NodeDirectory> running =
+                nodes.stream().filter(node -> node.liveProcess().isPresent()).toList();
+        RunningCluster.inParallel(running, NodeDirectory::id, ChildNode::stop);
+        return running.size();
     }
 }

@@ -79,6 +79,10 @@ public record ClusterPlan(
         return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
     }
 
+    public List<NodePlan> workerNodes() {
+        return nodes().stream().filter(NodePlan::isWorker).toList();
+    }
+
     public List<NodePlan> controllerNodes() {
         List<NodePlan> nodes = new ArrayList<>();
         for (int i = 0; i < controllers; i++) {

@@ -25,14 +25,11 @@ record ControlFile(int format, int port, String token, boolean processes, NodePr
 
     /** Reads the file; empty unless its {@code up} is still alive. */
     static Optional<ControlFile> ofRunning(Path file) {
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
         try {
             return Optional.of(MAPPER.readValue(Files.readString(file), ControlFile.class))
                     .filter(control -> control.format() == FORMAT)
                     .filter(control -> control.process().isAlive());
-        } catch (IOException | JacksonException unreadable) {
+        } catch (IOException | JacksonException missingOrUnreadable) {
             return Optional.empty();
         }
     }

@@ -12,7 +12,6 @@ import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Settings;
 import io.vertx.core.Vertx;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Runs all nodes in this process, where they may share event loops. */
 final class EmbeddedNodeFactory implements NodeFactory {
@@ -38,12 +37,6 @@ final class EmbeddedNodeFactory implements NodeFactory {
 
     @Override
     public void close() {
-        try {
-            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
-        } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
-            org.slf4j.LoggerFactory.getLogger(EmbeddedNodeFactory.class).debug("Could not close the event loops", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        EventLoops.close(vertx, CLOSE_SECONDS);
     }
 }

@@ -67,13 +67,10 @@ public final class NodeDirectory {
 
     /** Returns the recorded process, if it is still alive. */
     public Optional<NodeProcess> liveProcess() {
-        if (!Files.exists(processFile())) {
-            return Optional.empty();
-        }
         try {
             return Optional.of(MAPPER.readValue(Files.readString(processFile()), NodeProcess.class))
                     .filter(NodeProcess::isAlive);
-        } catch (IOException | JacksonException unreadable) {
+        } catch (IOException | JacksonException missingOrUnreadable) {
             return Optional.empty();
         }
     }

@@ -11,5 +11,5 @@ interface NodeFactory extends AutoCloseable {
             throws InvalidSettingsException;
 
     @Override
-    void close();
+    default void close() {}
 }

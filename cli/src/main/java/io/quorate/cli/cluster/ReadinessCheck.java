@@ -60,8 +60,7 @@ final class ReadinessCheck {
                 .filter(AdminApi.Worker::up)
                 .map(AdminApi.Worker::id)
                 .toList();
-        List<String> notUp = plan.nodes().stream()
-                .filter(NodePlan::isWorker)
+        List<String> notUp = plan.workerNodes().stream()
                 .map(NodePlan::id)
                 .filter(id -> !up.contains(id))
                 .toList();

@@ -12,12 +12,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,10 +55,10 @@ public final class RunningCluster {
     /** Receives events to show to the user. */
     public interface Events {
         /** A node exited unexpectedly; the others keep running. */
-        void nodeExited(String id, String line);
+        default void nodeExited(String id, String line) {}
 
         /** A node was stopped or started on request. */
-        void changed(String line);
+        default void changed(String line) {}
     }
 
     private RunningCluster(
@@ -72,7 +75,7 @@ public final class RunningCluster {
         this.processes = processes;
         this.events = events;
         this.factory = processes
-                ? new ChildNodeFactory()
+                ? ChildNode::new
                 : new EmbeddedNodeFactory(plan.nodes().size());
         this.adminBootstrap = new AdminBootstrap(plan, directory.securityFiles());
     }
@@ -201,12 +204,18 @@ public final class RunningCluster {
     }
 
     /** Runs the step on the matching nodes in parallel and waits for all of them. */
-    private void forEach(Predicate<NodePlan> filter, java.util.function.Consumer<Node> step) {
-        List<Thread> threads = plan.nodes().stream()
+    private void forEach(Predicate<NodePlan> filter, Consumer<Node> step) {
+        List<Node> matching = plan.nodes().stream()
                 .filter(filter)
-                .map(plan -> nodes.get(plan.id()))
-                .filter(java.util.Objects::nonNull)
-                .map(node -> Thread.ofPlatform().name("node-" + node.id()).start(() -> step.accept(node)))
+                .map(node -> nodes.get(node.id()))
+                .filter(Objects::nonNull)
+                .toList();
+        inParallel(matching, Node::id, step);
+    }
+
+    static <T> void inParallel(List<T> nodes, Function<T, String> id, Consumer<T> step) {
+        List<Thread> threads = nodes.stream()
+                .map(node -> Thread.ofPlatform().name("node-" + id.apply(node)).start(() -> step.accept(node)))
                 .toList();
         try {
             for (Thread thread : threads) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -53,10 +54,7 @@ public final class Signals {
             if (System.nanoTime() - deadlineNanos > 0) {
                 return false;
             }
-            try {
-                Thread.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            if (!Pause.millis(POLL_MILLIS)) {
                 return condition.getAsBoolean();
             }
         }

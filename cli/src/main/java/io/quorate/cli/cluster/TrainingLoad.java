@@ -57,8 +57,7 @@ public final class TrainingLoad {
     /** Sends requests to all workers for the given duration. */
     public static void run(ClusterPlan cluster, Duration duration) {
         TrainingLoad load = new TrainingLoad();
-        List<NodePlan> workers =
-                cluster.nodes().stream().filter(NodePlan::isWorker).toList();
+        List<NodePlan> workers = cluster.workerNodes();
         for (int i = 0; i < CONNECTIONS; i++) {
             NodePlan worker = workers.get(i % workers.size());
             Protocol protocol = worker.redisPort().isPresent() && i % 4 != 0 ? Protocol.REDIS : Protocol.HTTP;

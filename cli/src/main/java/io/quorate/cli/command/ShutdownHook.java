@@ -6,25 +6,21 @@ public final class ShutdownHook {
 
     private ShutdownHook(Thread hook) {
         this.hook = hook;
+        Runtime.getRuntime().addShutdownHook(hook);
     }
 
     /** Runs {@code stop} on a signal, then exits with code 0. */
     public static ShutdownHook graceful(Runnable stop) {
-        Thread hook = new Thread(
-                () -> {
-                    stop.run();
-                    Runtime.getRuntime().halt(0);
-                },
-                "graceful-shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
-        return new ShutdownHook(hook);
+        Runnable stopAndExit = () -> {
+            stop.run();
+            Runtime.getRuntime().halt(0);
+        };
+        return new ShutdownHook(new Thread(stopAndExit, "graceful-shutdown"));
     }
 
     /** Runs the action on a signal, then exits with the usual code for that signal. */
     public static ShutdownHook beforeExit(Runnable action) {
-        Thread hook = new Thread(action, "shutdown-hook");
-        Runtime.getRuntime().addShutdownHook(hook);
-        return new ShutdownHook(hook);
+        return new ShutdownHook(new Thread(action, "shutdown-hook"));
     }
 
     /** Removes the hook before a normal exit. Does not return if a signal has already arrived. */

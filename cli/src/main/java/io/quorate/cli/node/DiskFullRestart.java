@@ -1,10 +1,10 @@
 package io.quorate.cli.node;
 
+import io.quorate.cli.Pause;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,9 @@ final class DiskFullRestart {
                 if (freeBytes.getAsLong() >= requiredBytes) {
                     attempt(id, start);
                 }
-                pause();
+                if (!Pause.millis(POLL_MILLIS)) {
+                    cancel();
+                }
             }
         });
     }
@@ -68,14 +70,6 @@ final class DiskFullRestart {
             start.run();
         } catch (StartupException e) {
             LOG.warn("Could not restart {} yet: {}", id, e.getMessage());
-        }
-    }
-
-    private void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            isPending = false;
         }
     }
 

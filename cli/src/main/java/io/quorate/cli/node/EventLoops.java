@@ -7,7 +7,9 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.security.Security;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,19 @@ public final class EventLoops {
         suppressAcceptorWakeups(vertx);
         ((VertxInternal) vertx).blockedThreadChecker().setThreadBlockedHandler(EventLoops::logBlocked);
         return vertx;
+    }
+
+    /** Closes the event loops, and returns false if that fails or times out. */
+    public static boolean close(Vertx vertx, long timeoutSeconds) {
+        try {
+            vertx.close().toCompletionStage().toCompletableFuture().get(timeoutSeconds, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("Could not close the event loops", e);
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
     }
 
     /** Logs a one-line warning; the stack trace is logged at debug level. */

@@ -221,12 +221,6 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     }
 
     @Override
-    public void nodeExited(String id, String line) {}
-
-    @Override
-    public void changed(String line) {}
-
-    @Override
     public void close() {
         shutdownHook.cancel();
         remove();

@@ -3,11 +3,11 @@ package io.quorate.cli.command.run;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
+import io.quorate.cli.node.EventLoops;
 import io.quorate.cli.node.Node;
 import io.quorate.server.wiring.StartupException;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs a single node in this process until a signal shuts it down or it fails. */
@@ -55,12 +55,8 @@ final class NodeRunner {
     }
 
     private void close() {
-        try {
-            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
-        } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+        if (!EventLoops.close(vertx, CLOSE_SECONDS)) {
             output.note("Timed out while closing the event loops.");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -46,8 +46,7 @@ final class SecureQuickStart {
     }
 
     private List<String> commands() {
-        NodePlan worker =
-                plan.nodes().stream().filter(NodePlan::isWorker).findFirst().orElseThrow();
+        NodePlan worker = plan.workerNodes().getFirst();
         List<String> commands = new ArrayList<>();
         String quorate = System.getenv().getOrDefault("QUORATE_COMMAND", "quorate");
         commands.add(ShellLine.of(

@@ -102,11 +102,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                 secure);
         long startNanos = System.nanoTime();
         RunningCluster cluster = RunningCluster.prepare(data.directory(), request, processes, this);
-        ShutdownHook hook = ShutdownHook.graceful(() -> {
-            output.event("stopping", "Stopping…");
-            cluster.stopAll();
-            output.event("stopped", "Stopped.");
-        });
+        ShutdownHook hook = ShutdownHook.graceful(() -> shutDown(cluster));
         try {
             warnIfLowMemory(cluster.plan().workers(), settings);
             cluster.start();
@@ -118,7 +114,9 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                 cluster.awaitShutdown(FOREVER);
             }
             hook.cancel();
-            return shutDown(cluster);
+            cluster.failure().ifPresent(output::note);
+            shutDown(cluster);
+            return cluster.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
         } finally {
             hook.cancel();
             cluster.stopAll();
@@ -133,12 +131,10 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
         HostEnvironment.warnIfLowMemory(settings, budget, processes ? 1 : workers, output);
     }
 
-    private int shutDown(RunningCluster cluster) {
-        cluster.failure().ifPresent(output::note);
+    private void shutDown(RunningCluster cluster) {
         output.event("stopping", "Stopping…");
         cluster.stopAll();
         output.event("stopped", "Stopped.");
-        return cluster.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
     }
 
     private void awaitReady(RunningCluster cluster, long startNanos) {
