@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.client.stream.PagedListing;
 import java.util.Iterator;
 import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -55,32 +56,22 @@ public final class Listing implements Iterable<ListedKey> {
     /** The spliterator never splits, because that would buffer more than one page. */
     @Override
     public Spliterator<ListedKey> spliterator() {
-        return new InOrder(iterator());
-    }
-
-    private record InOrder(Iterator<ListedKey> keys) implements Spliterator<ListedKey> {
-        @Override
-        public boolean tryAdvance(Consumer<? super ListedKey> action) {
-            boolean hasNext = keys.hasNext();
-            if (hasNext) {
-                action.accept(keys.next());
+        Iterator<ListedKey> keys = iterator();
+        int characteristics = Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL;
+        return new Spliterators.AbstractSpliterator<>(Long.MAX_VALUE, characteristics) {
+            @Override
+            public boolean tryAdvance(Consumer<? super ListedKey> action) {
+                boolean hasNext = keys.hasNext();
+                if (hasNext) {
+                    action.accept(keys.next());
+                }
+                return hasNext;
             }
-            return hasNext;
-        }
 
-        @Override
-        public @Nullable Spliterator<ListedKey> trySplit() {
-            return null;
-        }
-
-        @Override
-        public long estimateSize() {
-            return Long.MAX_VALUE;
-        }
-
-        @Override
-        public int characteristics() {
-            return ORDERED | DISTINCT | NONNULL;
-        }
+            @Override
+            public @Nullable Spliterator<ListedKey> trySplit() {
+                return null;
+            }
+        };
     }
 }
