@@ -82,6 +82,25 @@ class DeletePrefixTest {
     }
 
     @Test
+    void writeAccessToThePrefixIsSufficientWithoutTheMonitorPermission() {
+        // Such a user may read /map and delete the keys, but may not read the cluster status.
+        server.createContext(
+                "/",
+                exchange -> StoringWorker.respond(
+                        exchange,
+                        403,
+                        "{'type':'urn:quorate:problem:forbidden','detail':'Requires monitor.','outcome':'not_applied'}"));
+        deletes(7, ",\"unknown\":0");
+
+        int exitCode = run("--yes");
+
+        assertThat(command.errors.toString()).isEmpty();
+        assertThat(exitCode).isZero();
+        assertThat(requests).containsExactly(FIRST);
+        assertThat(command.printed.toString().strip()).isEqualTo("7 keys deleted");
+    }
+
+    @Test
     void aFailureAfterSomeDeletionsIsReportedAsPartlyApplied() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
         rejectWith(507, "disk-full", "not_applied");
