@@ -79,7 +79,7 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
     }
 
     public Report run() {
-        return run(simulation());
+        return runObserved(_ -> {});
     }
 
     /** Runs the seed and passes each trace line to the consumer. */
@@ -90,7 +90,7 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
 
     /** Runs the seed after giving the observer a chance to attach to the cluster. */
     public Report runObserved(Consumer<SimulatedCluster> observer) {
-        Simulation simulation = simulation();
+        Simulation simulation = new Simulation(seed, SimulatedCluster.Topology.of(seed), plan(), bug);
         observer.accept(simulation.cluster());
         return run(simulation);
     }
@@ -130,10 +130,6 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
                 .orElse(full);
     }
 
-    private Simulation simulation() {
-        return new Simulation(seed, SimulatedCluster.Topology.of(seed), plan(), bug);
-    }
-
     private Report run(Simulation simulation) {
         Optional<Failure> failure = Optional.empty();
         try {
@@ -144,14 +140,15 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
             // A failed assertion in the core is a violation too.
             failure = Optional.of(new Failure(Invariant.CORE_CHECK, thrown.toString()));
         }
+        SimulatedCluster cluster = simulation.cluster();
         return new Report(
-                "%016x".formatted(simulation.time().traceHash()),
-                simulation.time().executedSteps(),
+                "%016x".formatted(cluster.time.traceHash()),
+                cluster.time.executedSteps(),
                 simulation.clients().operations(),
                 simulation.clients().applied(),
                 simulation.clients().served(),
-                simulation.time().nanos() / Now.NANOS_PER_MILLI,
-                simulation.coverage(),
+                cluster.time.nanos() / Now.NANOS_PER_MILLI,
+                cluster.coverage(),
                 failure);
     }
 }

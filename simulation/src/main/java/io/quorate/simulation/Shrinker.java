@@ -3,7 +3,6 @@ package io.quorate.simulation;
 import io.quorate.simulation.cluster.FaultKind;
 import io.quorate.simulation.fault.FaultPlan;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,8 +80,7 @@ public final class Shrinker {
             return Optional.empty();
         }
         runs++;
-        Set<Integer> numbers =
-                faults.stream().map(FaultPlan.Planned::number).collect(Collectors.toCollection(HashSet::new));
+        Set<Integer> numbers = faults.stream().map(FaultPlan.Planned::number).collect(Collectors.toSet());
         SeedRun candidate = new SeedRun(failing.seed(), failing.faultyMillis(), failing.bug(), Optional.of(numbers));
         return candidate.run().failure().isPresent() ? Optional.of(candidate) : Optional.empty();
     }

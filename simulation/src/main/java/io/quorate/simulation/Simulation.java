@@ -14,7 +14,6 @@ import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.RedundancyCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.client.Clients;
-import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.Observer;
 import io.quorate.simulation.cluster.RunProfile;
@@ -65,20 +64,12 @@ final class Simulation implements Observer {
         cluster.start(this);
     }
 
-    Timeline time() {
-        return time;
-    }
-
     SimulatedCluster cluster() {
         return cluster;
     }
 
     ReplicaChecks invariants() {
         return invariants;
-    }
-
-    Coverage coverage() {
-        return cluster.coverage();
     }
 
     Clients clients() {

@@ -66,11 +66,8 @@ public final class CallRecorder {
     private static Result result(PendingCall pending, Outcome outcome, int item) {
         return switch (outcome) {
             case Outcome.Applied done
-            when pending.commands().get(item) instanceof Command.Get -> {
-                Optional<Record> found =
-                        ResponseChecks.items(pending, done).get(item).found();
-                yield new Result.ReadValue(found.map(record -> text(record.value())), found.map(Record::revision));
-            }
+            when pending.commands().get(item) instanceof Command.Get ->
+                readValue(ResponseChecks.items(pending, done).get(item).found());
             case Outcome.Applied done ->
                 new Result.Applied(
                         Optional.of(done.revision()),
@@ -87,30 +84,15 @@ public final class CallRecorder {
     }
 
     public void read(PendingCall pending, ReadOutcome outcome, long nowNanos) {
-        if (!pending.isLinearizableRead()) {
-            return;
+        if (pending.isLinearizableRead() && !(outcome instanceof ReadOutcome.NotServed)) {
+            Optional<Record> record =
+                    outcome instanceof ReadOutcome.Found found ? Optional.of(found.record()) : Optional.empty();
+            add(pending, 0, pending.key(), new Call.Read(), readValue(record), nowNanos);
         }
-        switch (outcome) {
-            case ReadOutcome.Found found ->
-                add(
-                        pending,
-                        0,
-                        pending.key(),
-                        new Call.Read(),
-                        new Result.ReadValue(
-                                Optional.of(text(found.record().value())),
-                                Optional.of(found.record().revision())),
-                        nowNanos);
-            case ReadOutcome.Missing _ ->
-                add(
-                        pending,
-                        0,
-                        pending.key(),
-                        new Call.Read(),
-                        new Result.ReadValue(Optional.empty(), Optional.empty()),
-                        nowNanos);
-            case ReadOutcome.NotServed _ -> {}
-        }
+    }
+
+    private static Result readValue(Optional<Record> found) {
+        return new Result.ReadValue(found.map(record -> text(record.value())), found.map(Record::revision));
     }
 
     void unanswered(PendingCall pending) {

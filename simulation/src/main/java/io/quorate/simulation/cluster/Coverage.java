@@ -1,8 +1,8 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.message.DirectiveReply;
@@ -258,13 +258,10 @@ public final class Coverage {
                 && replies.term() == partition.term()
                 && partition.retained().stream()
                         .map(RetainedConfiguration::configuration)
-                        .anyMatch(each -> answered(each, replies) > 0 && answered(each, replies) < each.fenceQuorum());
-    }
-
-    private static long answered(Configuration configuration, Fenced replies) {
-        return configuration.members().stream()
-                .filter(replies.members()::contains)
-                .count();
+                        .anyMatch(each -> {
+                            long count = ControllerRules.count(each, replies.members());
+                            return count > 0 && count < each.fenceQuorum();
+                        });
     }
 
     private static void addIf(Set<Step> steps, Step step, boolean holds) {

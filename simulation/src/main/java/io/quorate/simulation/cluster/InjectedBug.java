@@ -1,6 +1,5 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.replica.rules.Rules;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -64,11 +63,6 @@ public enum InjectedBug {
 
     public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** Returns the replica rules with this bug. */
-    Rules rules() {
-        return new BuggyRules(this);
     }
 
     public static Optional<InjectedBug> named(String name) {

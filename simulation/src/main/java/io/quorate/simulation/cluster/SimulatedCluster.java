@@ -7,7 +7,6 @@ import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.rules.Rules;
-import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.SnapshotChunks;
@@ -49,14 +48,14 @@ public final class SimulatedCluster {
         this.topology = topology;
         this.drift = drift;
         this.bug = bug;
-        this.rules = bug.map(InjectedBug::rules).orElse(Rules.STANDARD);
+        this.rules = bug.<Rules>map(BuggyRules::new).orElse(Rules.STANDARD);
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
         this.profile = profile.apply(time);
         for (int i = 1; i <= topology.workers(); i++) {
             workers.add(newWorker(i));
         }
-        this.controllers = new SimulatedControllers(this, topology.controllers(), topology);
+        this.controllers = new SimulatedControllers(this);
         Stream<String> processes = Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream());
         this.releases = new Releases(seed, this.profile.steady() ? Stream.empty() : processes);
     }
@@ -100,10 +99,6 @@ public final class SimulatedCluster {
 
     public RunProfile profile() {
         return profile;
-    }
-
-    WorkerSettings workerSettings() {
-        return profile.workerSettings();
     }
 
     Rules rules() {

@@ -32,7 +32,6 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     private final SimulatedCluster cluster;
     private final SimulatedControllers group;
     private final Timeline time;
-    private final SimulatedCluster.Topology shape;
     private final Map<Long, Consumer<HeartbeatResponse>> heartbeats = new HashMap<>();
     private final TreeSet<String> dialled = new TreeSet<>();
     private @Nullable ControllerCore core;
@@ -44,13 +43,11 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     private long lastTickNanos = -Now.NANOS_PER_MILLI * 1_000;
     private long lastInboxNanos;
 
-    SimulatedController(
-            String id, SimulatedCluster cluster, SimulatedControllers group, SimulatedCluster.Topology shape) {
+    SimulatedController(String id, SimulatedCluster cluster, SimulatedControllers group) {
         this.id = id;
         this.cluster = cluster;
         this.group = group;
         this.time = cluster.time;
-        this.shape = shape;
     }
 
     public boolean isPaused() {
@@ -71,26 +68,26 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         dialled.clear();
         heartbeats.clear();
         pausedUntilNanos = 0;
+        SimulatedCluster.Topology topology = cluster.topology();
         boolean first = group.decided().settings().isEmpty();
         core = new ControllerCore(
                 new ControllerSettings(
                         id,
-                        first ? Optional.of(shape.partitions()) : Optional.empty(),
-                        first ? Optional.of(shape.replicas()) : Optional.empty(),
-                        first ? Optional.of(shape.writeQuorum()) : Optional.empty(),
+                        first ? Optional.of(topology.partitions()) : Optional.empty(),
+                        first ? Optional.of(topology.replicas()) : Optional.empty(),
+                        first ? Optional.of(topology.writeQuorum()) : Optional.empty(),
                         0,
                         200,
                         6_000,
                         2_000,
                         2,
                         Zones.region(cluster.zone("w1"))),
-                new UUID(shape.replicas(), time.random().nextLong()),
+                new UUID(topology.replicas(), time.random().nextLong()),
                 cluster.controllerRules());
         cluster.network.connect(id, this);
         recoveredMillis.ifPresent(millis -> handle(new ControllerInput.Recovered(millis)));
         deliverLater(1, new ControllerInput.CaughtUp());
-        long now = incarnation;
-        time.after(Now.NANOS_PER_MILLI, () -> tick(now));
+        whileAlive(Now.NANOS_PER_MILLI, this::tick);
     }
 
     /** Makes this controller start as a recovered single-member group from now on. */
@@ -111,11 +108,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         }
     }
 
-    private void tick(long scheduledIn) {
-        ControllerCore running = core;
-        if (scheduledIn != incarnation || running == null) {
-            return;
-        }
+    private void tick() {
+        ControllerCore running = core().orElseThrow();
         boolean due = time.nanos() - lastTickNanos >= running.tickMillis() * Now.NANOS_PER_MILLI;
         if (time.nanos() >= pausedUntilNanos && due) {
             lastTickNanos = time.nanos();
@@ -124,28 +118,29 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
             }
             handle(new ControllerInput.Tick());
         }
-        time.after(ControllerCore.TICK_MILLIS * Now.NANOS_PER_MILLI, () -> tick(scheduledIn));
+        whileAlive(ControllerCore.TICK_MILLIS * Now.NANOS_PER_MILLI, this::tick);
     }
 
     /** Applies the committed commands in order, after a delay. */
     void catchUp(long micros) {
-        long now = incarnation;
-        time.after(micros * 1_000, () -> {
-            while (now == incarnation && appliedCommands < group.committed().size()) {
-                SimulatedControllers.Command command = group.committed().get(appliedCommands++);
-                handle(new ControllerInput.Committed(command.index(), command.epoch(), command.bytes()));
-            }
-        });
+        whileAlive(micros * 1_000, this::catchUpNow);
     }
 
     /** Delivers an input from the metadata log, preserving the order. */
     void deliverLater(long micros, ControllerInput input) {
-        long now = incarnation;
         lastInboxNanos = Math.max(lastInboxNanos + 1, time.nanos() + micros * 1_000);
-        time.after(lastInboxNanos - time.nanos(), () -> {
-            if (now == incarnation) {
-                catchUpNow();
-                handle(input);
+        whileAlive(lastInboxNanos - time.nanos(), () -> {
+            catchUpNow();
+            handle(input);
+        });
+    }
+
+    /** Schedules an action that is cancelled if the process stops or restarts first. */
+    private void whileAlive(long nanos, Runnable action) {
+        long scheduledIn = incarnation;
+        time.after(nanos, () -> {
+            if (scheduledIn == incarnation) {
+                action.run();
             }
         });
     }
@@ -201,12 +196,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
 
     private void handle(ControllerInput input) {
         if (time.nanos() < pausedUntilNanos) {
-            long now = incarnation;
-            time.after(pausedUntilNanos - time.nanos(), () -> {
-                if (now == incarnation) {
-                    handle(input);
-                }
-            });
+            whileAlive(pausedUntilNanos - time.nanos(), () -> handle(input));
             return;
         }
         ControllerCore running = core;
@@ -239,12 +229,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     private void connect(ControllerEffect.Connect connect) {
         for (String worker : connect.workers().keySet()) {
             if (dialled.add(worker)) {
-                long now = incarnation;
-                time.after(500_000, () -> {
-                    if (now == incarnation) {
-                        link(worker, cluster.worker(worker).isUp() ? Link.CONNECTED : Link.REFUSED);
-                    }
-                });
+                whileAlive(500_000, () -> link(worker, cluster.worker(worker).isUp() ? Link.CONNECTED : Link.REFUSED));
             }
         }
     }

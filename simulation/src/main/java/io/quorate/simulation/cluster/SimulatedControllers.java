@@ -39,7 +39,6 @@ public final class SimulatedControllers {
 
     private final SimulatedCluster cluster;
     private final Timeline time;
-    private final SimulatedCluster.Topology shape;
     private final List<SimulatedController> controllers = new ArrayList<>();
     private final List<Command> committed = new ArrayList<>();
     private CommittedMetadata decisions;
@@ -54,12 +53,11 @@ public final class SimulatedControllers {
     private long epoch = 1;
     private Optional<SimulatedController> active = Optional.empty();
 
-    SimulatedControllers(SimulatedCluster cluster, int count, SimulatedCluster.Topology shape) {
+    SimulatedControllers(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
-        this.shape = shape;
         this.decisions = new CommittedMetadata(cluster.coverage());
-        for (int i = 1; i <= count; i++) {
+        for (int i = 1; i <= cluster.topology().controllers(); i++) {
             controllers.add(newController());
         }
     }
@@ -159,7 +157,7 @@ public final class SimulatedControllers {
     }
 
     private SimulatedController newController() {
-        return new SimulatedController("c" + ++lastNumber, cluster, this, shape);
+        return new SimulatedController("c" + ++lastNumber, cluster, this);
     }
 
     Set<String> ids() {

@@ -168,7 +168,7 @@ public final class SimulatedWorker {
         core = new WorkerCore(
                 member(),
                 incarnation,
-                cluster.workerSettings(),
+                cluster.profile().workerSettings(),
                 cluster.rules(),
                 disk.lastSequence(),
                 disk.recover(cluster::recovers),

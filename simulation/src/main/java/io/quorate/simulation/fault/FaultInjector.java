@@ -1,6 +1,7 @@
 package io.quorate.simulation.fault;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.check.DurabilityCheck;
@@ -68,30 +69,19 @@ public final class FaultInjector {
 
     /** A cluster-wide fault ignores the worker that triggered it. */
     private void inject(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
-        if (planned.kind().isClusterWide()) {
-            injectIntoCluster(planned, random);
-        } else {
-            injectIntoWorker(planned, worker, random);
-        }
-    }
-
-    private void injectIntoCluster(FaultPlan.Planned planned, RandomGenerator random) {
         FaultKind kind = planned.kind();
-        cluster.coverage().recordFault(kind, cluster.controllers().decided());
-        time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
-        injectIntoCluster(kind, random);
-    }
-
-    private void injectIntoWorker(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
-        cluster.coverage()
-                .recordFault(
-                        planned.kind(),
-                        worker.member(),
-                        worker.core(),
-                        worker.disk().hasUnsynced(),
-                        cluster.controllers().decided());
-        time.publish(new Event.FaultInjected(planned.number(), planned.kind().cliName(), Optional.of(worker.id)));
-        injectIntoWorker(planned.kind(), worker, random);
+        ClusterState state = cluster.controllers().decided();
+        if (kind.isClusterWide()) {
+            cluster.coverage().recordFault(kind, state);
+            time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
+            injectIntoCluster(kind, random);
+        } else {
+            cluster.coverage()
+                    .recordFault(
+                            kind, worker.member(), worker.core(), worker.disk().hasUnsynced(), state);
+            time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.of(worker.id)));
+            injectIntoWorker(kind, worker, random);
+        }
     }
 
     /** Arms a fault for the first worker that reaches the step. It is dropped after a timeout. */

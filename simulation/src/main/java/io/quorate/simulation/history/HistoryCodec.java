@@ -41,12 +41,6 @@ public final class HistoryCodec {
         return FlatJson.write(fields);
     }
 
-    public static void write(History history, Appendable target) throws IOException {
-        for (Operation operation : history.operations()) {
-            target.append(line(operation)).append('\n');
-        }
-    }
-
     /**
      * Reads all lines without closing the reader.
      *

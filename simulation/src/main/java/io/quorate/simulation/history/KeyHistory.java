@@ -62,17 +62,8 @@ final class KeyHistory {
         return twins;
     }
 
-    /** Returns, for each decided operation, the decided write with the next lower known revision, or -1. */
-    int[] olderOfDecided() {
-        return older(decided);
-    }
-
-    /** Returns the same for each optional write. */
-    int[] olderOfOptional() {
-        return older(optional);
-    }
-
-    private int[] older(List<Operation> operations) {
+    /** Returns, for each of the operations, the decided write with the next lower known revision, or -1. */
+    int[] older(List<Operation> operations) {
         TreeMap<Revision, Integer> writers = new TreeMap<>();
         for (int each = 0; each < decided.size(); each++) {
             int writer = each;

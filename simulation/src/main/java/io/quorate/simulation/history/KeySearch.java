@@ -68,8 +68,8 @@ final class KeySearch {
         this.maxSteps = maxSteps;
         this.open = new PendingOperations(history.decided);
         this.previousEquivalent = history.previousEquivalent();
-        this.olderOfDecided = history.olderOfDecided();
-        this.olderOfOptional = history.olderOfOptional();
+        this.olderOfDecided = history.older(history.decided);
+        this.olderOfOptional = history.older(history.optional);
     }
 
     End run() {

@@ -94,14 +94,7 @@ public final class LinearizabilityChecker {
                 .filter(operation -> operation.startNanos() <= nanos)
                 .map(operation -> operation.endNanos() <= nanos || !operation.isDecided()
                         ? operation
-                        : new Operation(
-                                operation.id(),
-                                operation.client(),
-                                operation.key(),
-                                operation.call(),
-                                operation.startNanos(),
-                                Operation.NEVER,
-                                new Result.Unknown()))
+                        : operation.withResult(Operation.NEVER, new Result.Unknown()))
                 .toList();
     }
 }

@@ -44,6 +44,11 @@ public record Operation(long id, String client, String key, Call call, long star
         return !(result instanceof Result.Unknown) && !(result instanceof Result.NotApplied);
     }
 
+    /** Returns the same call with another end time and result. */
+    public Operation withResult(long newEndNanos, Result newResult) {
+        return new Operation(id, client, key, call, startNanos, newEndNanos, newResult);
+    }
+
     String line() {
         String end = endNanos == NEVER ? "never" : Long.toString(endNanos);
         return "#%d %s [%d..%s] %s -> %s".formatted(id, client, startNanos, end, call, result);

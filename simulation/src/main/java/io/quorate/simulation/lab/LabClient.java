@@ -145,16 +145,7 @@ final class LabClient {
     private void complete(int number, Result result, String sentence) {
         Operation call = history.get(number);
         if (call.endNanos() == Operation.NEVER) {
-            history.set(
-                    number,
-                    new Operation(
-                            number,
-                            call.client(),
-                            call.key(),
-                            call.call(),
-                            call.startNanos(),
-                            recording.nanos(),
-                            result));
+            history.set(number, call.withResult(recording.nanos(), result));
             recording.answer(number, Captions.answer(Model.KEY, result));
             recording.explain(Recording.CLIENT, "", sentence);
         }

@@ -126,17 +126,14 @@ final class LessonRunner {
             case "whole" ->
                 serves
                         && cluster.members().stream()
-                                .allMatch(id -> recording.worker(id).state() == WorkerScene.State.UP
-                                        && recording.worker(id).copy().role() != Role.LEARNER
-                                        && recording
-                                                .worker(id)
-                                                .copy()
-                                                .log()
-                                                .equals(recording
-                                                        .worker(cluster.leader())
-                                                        .copy()
-                                                        .log()));
+                                .allMatch(id -> isInSync(recording.worker(id), recording.worker(cluster.leader())));
             default -> throw new IllegalStateException("unknown condition: " + condition);
         };
+    }
+
+    private static boolean isInSync(WorkerScene member, WorkerScene leader) {
+        return member.state() == WorkerScene.State.UP
+                && member.copy().role() != Role.LEARNER
+                && member.copy().log().equals(leader.copy().log());
     }
 }

@@ -195,22 +195,16 @@ public final class SimulatedDisk {
     }
 
     public Optional<Record> read(int partition, Space space, Bytes key) {
-        Stored replica = stored.get(partition);
-        return replica == null
-                ? Optional.empty()
-                : Optional.ofNullable(replica.records().get(new StateKey(space, key)));
+        return Optional.ofNullable(records(partition).get(new StateKey(space, key)));
     }
 
     /** Returns the records of client keys from {@code from} on, in ascending order. */
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
-        Stored replica = stored.get(partition);
-        return replica == null
-                ? List.of()
-                : replica.records().tailMap(new StateKey(Space.KEYS, from)).entrySet().stream()
-                        .filter(each -> each.getKey().space() == Space.KEYS)
-                        .limit(limit)
-                        .map(each -> new KeyedRecord(each.getKey().key(), each.getValue()))
-                        .toList();
+        return records(partition).tailMap(new StateKey(Space.KEYS, from)).entrySet().stream()
+                .filter(each -> each.getKey().space() == Space.KEYS)
+                .limit(limit)
+                .map(each -> new KeyedRecord(each.getKey().key(), each.getValue()))
+                .toList();
     }
 
     /** Returns the records that have expired at the log time, earliest first. */
@@ -226,8 +220,12 @@ public final class SimulatedDisk {
     }
 
     public SortedMap<StateKey, Record> content(int partition) {
+        return new TreeMap<>(records(partition));
+    }
+
+    private SortedMap<StateKey, Record> records(int partition) {
         Stored replica = stored.get(partition);
-        return replica == null ? new TreeMap<>() : new TreeMap<>(replica.records());
+        return replica == null ? new TreeMap<>() : replica.records();
     }
 
     private static Map<Integer, Stored> copy(Map<Integer, Stored> original) {

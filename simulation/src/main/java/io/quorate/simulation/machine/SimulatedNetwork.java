@@ -1,11 +1,11 @@
 package io.quorate.simulation.machine;
 
 import io.quorate.core.message.Message;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The links between nodes. A message can be delayed, lost or reordered. It can also be duplicated, which models
@@ -80,15 +80,10 @@ public final class SimulatedNetwork {
 
     /** Returns the links whose delay can exceed the limit, each as {@code from>to}. */
     public List<String> slowerThan(long micros) {
-        List<String> links = new ArrayList<>();
-        for (Map<String, Long> delays : List.of(slow, lags)) {
-            delays.forEach((link, delay) -> {
-                if (delay > micros) {
-                    links.add(link);
-                }
-            });
-        }
-        return links;
+        return Stream.concat(slow.entrySet().stream(), lags.entrySet().stream())
+                .filter(link -> link.getValue() > micros)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public boolean isCut(String from, String to) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,8 +38,7 @@ class HistoryCodecTest {
         RandomHistories histories = new RandomHistories(3);
         for (int each = 0; each < 1_000; each++) {
             History history = new History(histories.next(6));
-            StringBuilder text = new StringBuilder();
-            HistoryCodec.write(history, text);
+            String text = history.operations().stream().map(HistoryCodec::line).collect(Collectors.joining("\n"));
             assertThat(HistoryCodec.read(Reader.of(text))).isEqualTo(history);
         }
     }

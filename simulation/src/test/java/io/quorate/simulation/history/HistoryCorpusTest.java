@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,9 +56,8 @@ class HistoryCorpusTest {
     @MethodSource({"good", "bad"})
     void aHistorySurvivesARoundTrip(Path file) throws IOException {
         History history = history(file);
-        StringWriter text = new StringWriter();
-        HistoryCodec.write(history, text);
-        assertThat(HistoryCodec.read(Reader.of(text.toString()))).isEqualTo(history);
+        String text = history.operations().stream().map(HistoryCodec::line).collect(Collectors.joining("\n"));
+        assertThat(HistoryCodec.read(Reader.of(text))).isEqualTo(history);
     }
 
     private static History history(Path file) {
