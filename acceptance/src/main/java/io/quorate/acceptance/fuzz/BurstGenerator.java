@@ -4,8 +4,12 @@ import io.quorate.acceptance.fuzz.Burst.Ending;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Generates bursts deterministically from a seed and a burst number. */
-final class BurstGenerator {
+/**
+ * Generates bursts deterministically from a seed and a burst number.
+ *
+ * @param targets the number of nodes
+ */
+record BurstGenerator(long seed, RequestDictionary vocabulary, int targets) {
     private static final int MAX_REQUESTS = 16;
     private static final String CLOSING = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     private static final List<RequestKind> KINDS = List.of(
@@ -22,17 +26,6 @@ final class BurstGenerator {
             RequestKind.CHUNKED,
             RequestKind.LENGTHS,
             RequestKind.OVERSIZE);
-
-    private final long seed;
-    private final RequestDictionary vocabulary;
-    private final int targets;
-
-    /** @param targets the number of nodes */
-    BurstGenerator(long seed, RequestDictionary vocabulary, int targets) {
-        this.seed = seed;
-        this.vocabulary = vocabulary;
-        this.targets = targets;
-    }
 
     Burst burst(long number) {
         RandomChoices dice = new RandomChoices(new SplittableRandom(mixed(seed, number)));

@@ -1,30 +1,19 @@
 package io.quorate.acceptance.fuzz;
 
+import io.quorate.acceptance.torture.cluster.ControllerView;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Canary keys, written before fuzzing. Afterwards every worker must still return their values. */
-final class CanaryKeys {
+/**
+ * Canary keys, written before fuzzing. Afterwards every worker must still return their values.
+ *
+ * @param violations receives each violation
+ */
+record CanaryKeys(Client client, int controller, List<Integer> workers, Consumer<String> violations) {
     private static final int KEYS = 200;
     private static final Duration HEALTHY_TIMEOUT = Duration.ofSeconds(60);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    private final Client client;
-    private final int controller;
-    private final List<Integer> workers;
-    private final Consumer<String> violations;
-
-    /** @param violations receives each violation */
-    CanaryKeys(Client client, int controller, List<Integer> workers, Consumer<String> violations) {
-        this.client = client;
-        this.controller = controller;
-        this.workers = workers;
-        this.violations = violations;
-    }
 
     void write(String generation) {
         for (int i = 0; i < KEYS; i++) {
@@ -71,13 +60,8 @@ final class CanaryKeys {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + HEALTHY_TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                violations.accept("timed out after " + HEALTHY_TIMEOUT.toSeconds() + " s waiting until " + what);
-                return;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        if (!ControllerView.await(HEALTHY_TIMEOUT, condition)) {
+            violations.accept("timed out after " + HEALTHY_TIMEOUT.toSeconds() + " s waiting until " + what);
         }
     }
 

@@ -16,22 +16,18 @@ final class Fuzz {
     private final long seed;
     private final int connections;
     private final Consumer<String> events;
-    private final FuzzStatistics tally = new FuzzStatistics();
+    private final FuzzStatistics tally;
 
     /**
      * @param connections the number of concurrent connections
      * @param events receives progress messages
      */
-    Fuzz(FuzzedCluster cluster, long seed, int connections, Consumer<String> events) {
+    Fuzz(FuzzedCluster cluster, long seed, int connections, FuzzStatistics tally, Consumer<String> events) {
         this.cluster = cluster;
         this.seed = seed;
         this.connections = connections;
+        this.tally = tally;
         this.events = events;
-    }
-
-    /** Records the unexpected exit of a node as a violation. */
-    void nodeExited(String line) {
-        tally.violation(line);
     }
 
     /**

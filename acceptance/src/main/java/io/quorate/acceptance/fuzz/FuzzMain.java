@@ -1,11 +1,10 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.acceptance.StartupErrorHandler;
+import io.quorate.acceptance.CommandLines;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,10 +86,7 @@ public final class FuzzMain implements Callable<Integer> {
     }
 
     static CommandLine commandLine(boolean alone) {
-        return new CommandLine(new FuzzMain(alone))
-                .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new StartupErrorHandler())
-                .setUsageHelpAutoWidth(true);
+        return CommandLines.of(new FuzzMain(alone));
     }
 
     @Override
@@ -110,16 +106,10 @@ public final class FuzzMain implements Callable<Integer> {
     }
 
     private FuzzReport run(Path directory, long chosen) {
-        AtomicReference<@Nullable Fuzz> running = new AtomicReference<>();
-        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, line -> {
-            Fuzz fuzz = running.get();
-            if (fuzz != null) {
-                fuzz.nodeExited(line);
-            }
-        })) {
+        FuzzStatistics tally = new FuzzStatistics();
+        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, tally::violation)) {
             Long only = burst;
-            Fuzz fuzz = new Fuzz(cluster, chosen, only == null ? connections : 1, this::event);
-            running.set(fuzz);
+            Fuzz fuzz = new Fuzz(cluster, chosen, only == null ? connections : 1, tally, this::event);
             event("seed " + chosen + ", the cluster is ready");
             return only == null ? fuzz.run(0, requests) : fuzz.run(only, 1);
         }

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.fuzz;
 
+import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterRequest;
@@ -12,13 +13,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A controller and four workers in this process. */
 final class FuzzedCluster implements AutoCloseable {
@@ -39,7 +38,9 @@ final class FuzzedCluster implements AutoCloseable {
     FuzzedCluster(Path directory, int port, Consumer<String> ended) {
         this.port = port;
         try {
-            empty(directory);
+            if (Files.exists(directory.resolve("cluster.json"))) {
+                RunCleanup.deleteAllIn(directory);
+            }
             cluster = RunningCluster.prepare(new ClusterDirectory(directory), request(port), false, events(ended));
             cluster.start();
         } catch (IOException | CommandFailedException | InvalidSettingsException refused) {
@@ -69,17 +70,6 @@ final class FuzzedCluster implements AutoCloseable {
                 // The fuzzer never changes the set of nodes.
             }
         };
-    }
-
-    private static void empty(Path directory) throws IOException {
-        if (!Files.exists(directory.resolve("cluster.json"))) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 
     /** The ports of the controller and of the workers. */

@@ -3,6 +3,7 @@ package io.quorate.acceptance.torture;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.fault.FaultReport;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,7 @@ record Report(
 
     /** Returns the members of {@code report.json}. */
     Map<String, Object> json() {
-        Map<String, Object> json = new java.util.LinkedHashMap<>();
+        Map<String, Object> json = new LinkedHashMap<>();
         json.put("seed", seed);
         json.put("clean", isClean());
         json.put("command", command);
@@ -90,12 +91,7 @@ record Report(
                     "the machine stalled for up to " + longestPauseMillis + " ms: it has too little CPU for this test");
         }
         backup.ifPresent(made -> lines.addAll(made.lines()));
-        lines.add("history: %d calls, %d keys, %d not linearizable, %d undecided"
-                .formatted(
-                        verdict.calls(),
-                        verdict.keys(),
-                        verdict.violations().size(),
-                        verdict.undecided().size()));
+        lines.add("history: " + verdict.summary());
         violations.forEach(violation -> lines.add("VIOLATION: " + violation));
         lines.add(isClean() ? "No violations found." : "Violations: " + violations.size() + ".");
         lines.add("history " + history + ", logs " + data + "/<id>/log.txt");

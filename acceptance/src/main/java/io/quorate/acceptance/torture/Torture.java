@@ -68,7 +68,7 @@ final class Torture {
 
     private Report run(TortureEnvironment stage) {
         TorturedCluster cluster = stage.cluster();
-        Availability availability = new Availability(plan.partitions());
+        Availability availability = new Availability(RunPlan.PARTITIONS);
         HistoryRecorder journal = new HistoryRecorder(plan.history());
         StallDetector machine = StallDetector.start();
         FaultScheduler scheduler;
@@ -89,11 +89,10 @@ final class Torture {
             Optional<RunBackup> backup =
                     plan.restores() > 0 ? Optional.of(new RunBackup(plan, view, findings)) : Optional.empty();
             backup.ifPresent(RunBackup::start);
-            ClientWorkload workload =
-                    new ClientWorkload(kv, journal, availability, cluster.workerIds(), plan.partitions());
+            ClientWorkload workload = new ClientWorkload(kv, journal, availability);
             FaultInjector faults = new FaultInjector(cluster, view, stage.network(), stage.smallDisk(), findings);
-            scheduler = new FaultScheduler(
-                    faults, enabledFaults(stage), view, workload, availability, plan.partitions(), findings, events);
+            scheduler =
+                    new FaultScheduler(faults, enabledFaults(stage), view, workload, availability, findings, events);
             try (workload) {
                 workload.start(plan.seed(), plan.clients());
                 Optional<Thread> moves = cluster.secure()
@@ -104,7 +103,7 @@ final class Torture {
             }
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
-            finish(stage, view, new FinalCheck(kv, journal, cluster, view, findings), workload.allKeys());
+            finish(stage, view, new FinalCheck(kv, journal, view, findings), workload.allKeys());
             kv.unexpectedResponses()
                     .forEach((response, times) -> findings.violation(times + " unexpected responses: " + response));
             stage.close();
@@ -142,7 +141,7 @@ final class Torture {
             findings.violation("the cluster is not healthy " + FaultScheduler.HEALTHY_LIMIT.toSeconds()
                     + " s after the last fault: " + missing);
         }
-        check.run(keys, plan.clients() + plan.partitions());
+        check.run(keys, plan.clients() + RunPlan.PARTITIONS);
     }
 
     private Report report(

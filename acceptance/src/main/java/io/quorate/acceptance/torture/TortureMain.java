@@ -1,6 +1,6 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.StartupErrorHandler;
+import io.quorate.acceptance.CommandLines;
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.cluster.FaultType;
@@ -36,10 +36,6 @@ import picocli.CommandLine.Spec;
 public final class TortureMain implements Callable<Integer> {
     /** The exit code of a run that found violations. */
     public static final int VIOLATION = 3;
-
-    private static final int CONTROLLERS = 3;
-    private static final int WORKERS = 4;
-    private static final int PARTITIONS = 16;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -123,10 +119,7 @@ public final class TortureMain implements Callable<Integer> {
     }
 
     public static CommandLine commandLine() {
-        return new CommandLine(new TortureMain())
-                .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new StartupErrorHandler())
-                .setUsageHelpAutoWidth(true);
+        return CommandLines.of(new TortureMain());
     }
 
     @Override
@@ -147,13 +140,7 @@ public final class TortureMain implements Callable<Integer> {
         verdict.violations()
                 .forEach(violation ->
                         text.append("VIOLATION: ").append(violation).append('\n'));
-        return text.append("%d calls, %d keys, %d not linearizable, %d undecided"
-                        .formatted(
-                                verdict.calls(),
-                                verdict.keys(),
-                                verdict.violations().size(),
-                                verdict.undecided().size()))
-                .toString();
+        return text.append(verdict.summary()).toString();
     }
 
     private RunPlan plan() {
@@ -175,9 +162,6 @@ public final class TortureMain implements Callable<Integer> {
                 directory,
                 file == null ? directory.resolve("history.jsonl") : file.toAbsolutePath(),
                 kinds(),
-                WORKERS,
-                CONTROLLERS,
-                PARTITIONS,
                 port,
                 secure,
                 restores);

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.cli.Pause;
@@ -36,20 +37,15 @@ public final class ClientWorkload implements AutoCloseable {
     private final Availability availability;
     private final KeySpace keys = new KeySpace();
     private final Set<String> probeKeys = ConcurrentHashMap.newKeySet();
-    private final List<String> workers;
-    private final int partitions;
     private final AtomicLong values = new AtomicLong();
     private final List<Thread> threads = new ArrayList<>();
     private volatile Set<String> avoided = Set.of();
     private volatile boolean stopped;
 
-    public ClientWorkload(
-            KvClient kv, HistoryRecorder journal, Availability availability, List<String> workers, int partitions) {
+    public ClientWorkload(KvClient kv, HistoryRecorder journal, Availability availability) {
         this.kv = kv;
         this.journal = journal;
         this.availability = availability;
-        this.workers = workers;
-        this.partitions = partitions;
     }
 
     /** Starts the clients. The seed determines their operations, but not the timing. */
@@ -60,7 +56,7 @@ public final class ClientWorkload implements AutoCloseable {
             SplittableRandom random = seeds.split();
             threads.add(Thread.ofVirtual().name("client-" + number).start(() -> runClient(number, random)));
         }
-        for (int partition = 0; partition < partitions; partition++) {
+        for (int partition = 0; partition < RunPlan.PARTITIONS; partition++) {
             int number = partition;
             threads.add(Thread.ofVirtual().name("probe-" + number).start(() -> probe(clients + number, number)));
         }
@@ -86,14 +82,14 @@ public final class ClientWorkload implements AutoCloseable {
      * Executes an operation. Some writes are idempotent and are retried on the next worker if their outcome is unknown.
      */
     private Operation call(int client, SplittableRandom random, String key, Call call) {
-        int first = random.nextInt(workers.size());
+        int first = random.nextInt(RunPlan.WORKERS.size());
         boolean once = !(call instanceof Call.Read) && random.nextInt(100) < IDEMPOTENT_PERCENT;
         if (!once) {
-            return call(client, workers.get(first), key, call);
+            return call(client, RunPlan.WORKERS.get(first), key, call);
         }
         List<String> request = new ArrayList<>();
-        for (int i = 0; i < Math.min(workers.size(), MAX_ATTEMPTS); i++) {
-            request.add(workers.get((first + i) % workers.size()));
+        for (int i = 0; i < Math.min(RunPlan.WORKERS.size(), MAX_ATTEMPTS); i++) {
+            request.add(RunPlan.WORKERS.get((first + i) % RunPlan.WORKERS.size()));
         }
         Operation done = journal.callOnce(kv, client, request, key, call);
         availability.add(partition(key), done);
@@ -126,7 +122,7 @@ public final class ClientWorkload implements AutoCloseable {
     }
 
     private int partition(String key) {
-        return new Partitioning(partitions).of(Bytes.utf8(key));
+        return new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(key));
     }
 
     private void probe(int client, int partition) {
@@ -148,13 +144,14 @@ public final class ClientWorkload implements AutoCloseable {
 
     private List<String> probeTargets() {
         Set<String> without = avoided;
-        List<String> others =
-                workers.stream().filter(worker -> !without.contains(worker)).toList();
-        return others.isEmpty() ? workers : others;
+        List<String> others = RunPlan.WORKERS.stream()
+                .filter(worker -> !without.contains(worker))
+                .toList();
+        return others.isEmpty() ? RunPlan.WORKERS : others;
     }
 
     private String tagOf(int partition) {
-        for (int i = 0; i < 100 * partitions; i++) {
+        for (int i = 0; i < 100 * RunPlan.PARTITIONS; i++) {
             if (partition("{p" + i + "}") == partition) {
                 return "p" + i;
             }

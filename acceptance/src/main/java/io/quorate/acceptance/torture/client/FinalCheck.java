@@ -2,7 +2,7 @@ package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.PartitionHealth;
-import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
@@ -10,8 +10,6 @@ import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /** The check at the end of a run: every key is readable, and all its replicas agree. */
 public final class FinalCheck {
@@ -28,16 +27,13 @@ public final class FinalCheck {
 
     private final KvClient kv;
     private final HistoryRecorder journal;
-    private final TorturedCluster cluster;
     private final ControllerView view;
     private final Violations findings;
     private volatile PartitionHealth standing = PartitionHealth.UNKNOWN;
 
-    public FinalCheck(
-            KvClient kv, HistoryRecorder journal, TorturedCluster cluster, ControllerView view, Violations findings) {
+    public FinalCheck(KvClient kv, HistoryRecorder journal, ControllerView view, Violations findings) {
         this.kv = kv;
         this.journal = journal;
-        this.cluster = cluster;
         this.view = view;
         this.findings = findings;
     }
@@ -47,25 +43,12 @@ public final class FinalCheck {
      *
      * @param firstClient the first unused client number
      */
-    public void run(Collection<String> keys, int firstClient) {
+    public void run(List<String> keys, int firstClient) {
         standing = view.partitionHealth();
-        List<List<String>> shares = new ArrayList<>();
-        for (int reader = 0; reader < READERS; reader++) {
-            shares.add(new ArrayList<>());
-        }
-        int turn = 0;
-        for (String key : keys) {
-            shares.get(turn++ % READERS).add(key);
-        }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<List<String>>> readers = new ArrayList<>();
-            for (int reader = 0; reader < READERS; reader++) {
-                int client = firstClient + reader;
-                List<String> share = shares.get(reader);
-                readers.add(threads.submit(() -> share.stream()
-                        .flatMap(key -> difference(client, key).stream())
-                        .toList()));
-            }
+            List<Future<List<String>>> readers = IntStream.range(0, READERS)
+                    .mapToObj(reader -> threads.submit(() -> differences(firstClient + reader, keys, reader)))
+                    .toList();
             List<String> differences =
                     readers.stream().flatMap(reader -> result(reader).stream()).toList();
             differences.stream().limit(MAX_DIFFERENCES).forEach(findings::violation);
@@ -73,6 +56,14 @@ public final class FinalCheck {
                 findings.violation(differences.size() - MAX_DIFFERENCES + " more keys differ or cannot be read");
             }
         }
+    }
+
+    /** Checks one reader's share of the keys. */
+    private List<String> differences(int client, List<String> keys, int reader) {
+        return IntStream.iterate(reader, i -> i < keys.size(), i -> i + READERS)
+                .mapToObj(keys::get)
+                .flatMap(key -> difference(client, key).stream())
+                .toList();
     }
 
     private static List<String> result(Future<List<String>> reader) {
@@ -101,13 +92,13 @@ public final class FinalCheck {
     }
 
     private String currentDifference(int client, String key) {
-        List<String> workers = cluster.workerIds();
+        List<String> workers = RunPlan.WORKERS;
         String request = workers.get(Math.floorMod(key.hashCode(), workers.size()));
         Operation read = journal.call(kv, client, request, key, new Call.Read());
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
             return key + " cannot be read although the cluster is healthy";
         }
-        int partition = new Partitioning(cluster.partitions()).of(Bytes.utf8(key));
+        int partition = new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(key));
         Set<String> replicas = standing.replicas().getOrDefault(partition, Set.of());
         for (String worker : replicas) {
             Optional<Result.ReadValue> local = kv.readLocal(worker, key);

@@ -9,15 +9,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
@@ -29,7 +28,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final Path file;
     private final BufferedWriter lines;
     private final AtomicLong ids = new AtomicLong();
-    private final Map<String, Map<String, LongAdder>> tally = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Long>> tally = new ConcurrentSkipListMap<>();
 
     public HistoryRecorder(Path file) {
         this.file = file;
@@ -99,9 +98,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private void count(Operation operation) {
-        tally.computeIfAbsent(name(operation.call()), _ -> new ConcurrentHashMap<>())
-                .computeIfAbsent(name(operation), _ -> new LongAdder())
-                .increment();
+        tally.computeIfAbsent(name(operation.call()), _ -> new ConcurrentSkipListMap<>())
+                .merge(name(operation), 1L, Long::sum);
     }
 
     private static String name(Call call) {
@@ -130,13 +128,7 @@ public final class HistoryRecorder implements AutoCloseable {
 
     /** Returns the operation counts by type and outcome. */
     public Map<String, Map<String, Long>> tally() {
-        Map<String, Map<String, Long>> sums = new TreeMap<>();
-        tally.forEach((call, endings) -> {
-            Map<String, Long> each = new TreeMap<>();
-            endings.forEach((ending, count) -> each.put(ending, count.sum()));
-            sums.put(call, each);
-        });
-        return sums;
+        return Collections.unmodifiableMap(tally);
     }
 
     /** Flushes and closes the history file. */

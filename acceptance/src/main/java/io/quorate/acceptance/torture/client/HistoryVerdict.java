@@ -15,4 +15,9 @@ public record HistoryVerdict(int keys, long calls, List<String> violations, List
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
     }
+
+    public String summary() {
+        return "%d calls, %d keys, %d not linearizable, %d undecided"
+                .formatted(calls, keys, violations.size(), undecided.size());
+    }
 }

@@ -150,7 +150,10 @@ public final class KvClient {
             case 412 ->
                 new Result.ConditionFailed(
                         revision(response, "ETag").<Version>map(Version.At::new).orElseGet(Version.Absent::new));
-            default -> outcome(response.body()).equals("not_applied") ? new Result.NotApplied() : new Result.Unknown();
+            default ->
+                member(response.body(), "outcome").equals("not_applied")
+                        ? new Result.NotApplied()
+                        : new Result.Unknown();
         };
     }
 
@@ -168,13 +171,9 @@ public final class KvClient {
         return response.headers().firstValue(header).flatMap(text -> Revision.parse(text.replace("\"", "")));
     }
 
-    private static String outcome(String problem) {
-        return member(problem, "outcome");
-    }
-
-    private static String member(String body, String idempotencyKey) {
+    private static String member(String body, String name) {
         try {
-            return MAPPER.readTree(body).path(idempotencyKey).asString("");
+            return MAPPER.readTree(body).path(name).asString("");
         } catch (JacksonException noJson) {
             return "";
         }

@@ -33,16 +33,12 @@ public final class ControllerView {
 
     /** Returns the partition status from the first controller that responds. */
     public PartitionHealth partitionHealth() {
-        return cluster.controllerIds().stream()
-                .flatMap(id -> get(id, "/partitions").stream())
-                .findFirst()
-                .map(document -> PartitionHealth.of(document, cluster.partitions()))
-                .orElse(PartitionHealth.UNKNOWN);
+        return getFromAny("/partitions").map(PartitionHealth::of).orElse(PartitionHealth.UNKNOWN);
     }
 
     /** Returns the active controller, if it is reachable. Standby controllers forward the request. */
     public Optional<String> active() {
-        return cluster.controllerIds().stream()
+        return RunPlan.CONTROLLERS.stream()
                 .flatMap(id -> get(id, "/health").stream())
                 .filter(health -> health.path("active").asBoolean(false))
                 .map(health -> health.path("id").asString(""))
@@ -59,42 +55,28 @@ public final class ControllerView {
 
     /** Returns the time of the newest restore point, if a controller reports one. */
     public Optional<Instant> newestRestorePoint() {
-        return cluster.controllerIds().stream()
-                .flatMap(id -> get(id, "/admin/backup").stream())
-                .findFirst()
+        return getFromAny("/admin/backup")
                 .flatMap(standing -> standing.at("/backup/newest").stringValueOpt())
                 .map(Instant::parse);
     }
 
     /** Returns the number of workers that are up, or 0 if no controller responds. */
-    private int workersUp() {
-        int up = 0;
-        for (JsonNode worker : cluster.controllerIds().stream()
-                .flatMap(id -> get(id, "/workers").stream())
-                .findFirst()
-                .map(document -> document.path("workers"))
-                .orElseGet(MAPPER::createArrayNode)) {
-            if (worker.path("status").asString("").equals("up")) {
-                up++;
-            }
-        }
-        return up;
+    private long workersUp() {
+        return getFromAny("/workers").stream()
+                .flatMap(document -> document.path("workers").valueStream())
+                .filter(worker -> worker.path("status").asString("").equals("up"))
+                .count();
     }
 
     /**
      * Waits until all partitions are healthy and all workers are up. Returns the remaining problem, or an empty string.
      */
     public String awaitHealthy(Duration limit) {
-        return awaitWhole(limit, cluster.workerIds().size());
-    }
-
-    /** Waits until all partitions are healthy and at least {@code workersWanted} workers are up. */
-    String awaitWhole(Duration limit, int workersWanted) {
         String[] missing = {""};
         await(limit, () -> {
             PartitionHealth now = partitionHealth();
-            int up = now.isHealthy() ? workersUp() : 0;
-            missing[0] = now.isHealthy() && up < workersWanted ? up + " workers are up" : now.missing();
+            long up = now.isHealthy() ? workersUp() : 0;
+            missing[0] = now.isHealthy() && up < RunPlan.WORKERS.size() ? up + " workers are up" : now.missing();
             return missing[0].isEmpty();
         });
         return missing[0];
@@ -113,6 +95,13 @@ public final class ControllerView {
 
     private Optional<JsonNode> get(String id, String path) {
         return send(to(id, path));
+    }
+
+    /** Returns the document from the first controller that serves it. */
+    private Optional<JsonNode> getFromAny(String path) {
+        return RunPlan.CONTROLLERS.stream()
+                .flatMap(id -> get(id, path).stream())
+                .findFirst();
     }
 
     private HttpRequest.Builder to(String id, String path) {

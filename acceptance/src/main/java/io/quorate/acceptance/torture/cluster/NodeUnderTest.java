@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -80,10 +81,8 @@ public final class NodeUnderTest {
     }
 
     private NodeProcess named(Process started) {
-        long startMillis = started.info()
-                .startInstant()
-                .map(java.time.Instant::toEpochMilli)
-                .orElse(0L);
+        long startMillis =
+                started.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
         return new NodeProcess(started.pid(), startMillis, command);
     }
 

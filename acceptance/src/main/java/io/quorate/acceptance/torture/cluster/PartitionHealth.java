@@ -17,7 +17,7 @@ public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<Str
     public static final PartitionHealth UNKNOWN = new PartitionHealth(Map.of(), Map.of(), "no controller responds");
 
     /** Parses the response of {@code GET /partitions}. */
-    static PartitionHealth of(JsonNode document, int partitions) {
+    static PartitionHealth of(JsonNode document) {
         Map<Integer, String> leaders = new TreeMap<>();
         Map<Integer, Set<String>> replicas = new TreeMap<>();
         for (JsonNode each : document.path("partitions")) {
@@ -33,8 +33,8 @@ public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<Str
             replicas.put(partition, workers);
         }
         JsonNode summary = document.path("summary");
-        boolean whole = replicas.size() == partitions
-                && leaders.size() == partitions
+        boolean whole = replicas.size() == RunPlan.PARTITIONS
+                && leaders.size() == RunPlan.PARTITIONS
                 && isZero(summary, "underReplicated")
                 && isZero(summary, "leaderless")
                 && isZero(summary, "moving");

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The parameters of a torture run.
@@ -15,9 +15,6 @@ import java.util.stream.IntStream;
  * @param directory the cluster directory; data of an earlier run is deleted
  * @param history the history file
  * @param faults the enabled fault types
- * @param workers at least 4, so that replicas can be replaced
- * @param controllers 1 or 3
- * @param partitions a power of two
  * @param port the HTTP port of the first controller
  * @param secure whether clients authenticate over TLS while the security mode is switched on and off
  * @param restores the number of restore points to test at the end; 0 disables the backup
@@ -29,25 +26,26 @@ public record RunPlan(
         Path directory,
         Path history,
         Set<FaultType> faults,
-        int workers,
-        int controllers,
-        int partitions,
         int port,
         boolean secure,
         int restores) {
+    public static final int PARTITIONS = 16;
+
+    /** One more than the number of replicas, so that a replica can be replaced. */
+    public static final List<String> WORKERS = List.of("w1", "w2", "w3", "w4");
+
+    public static final List<String> CONTROLLERS = List.of("c1", "c2", "c3");
+    public static final List<String> NODES =
+            Stream.concat(CONTROLLERS.stream(), WORKERS.stream()).toList();
+
+    /** The worker whose data is on the small disk, if the run has one. */
+    public static final String SMALL_DISK_WORKER = WORKERS.getLast();
+
     public RunPlan {
         faults = Set.copyOf(faults);
     }
 
     public Path backupTarget() {
         return directory.resolve("backup");
-    }
-
-    List<String> workerIds() {
-        return IntStream.rangeClosed(1, workers).mapToObj(i -> "w" + i).toList();
-    }
-
-    List<String> controllerIds() {
-        return IntStream.rangeClosed(1, controllers).mapToObj(i -> "c" + i).toList();
     }
 }

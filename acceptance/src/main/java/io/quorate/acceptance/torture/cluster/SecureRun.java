@@ -99,7 +99,7 @@ public final class SecureRun {
     }
 
     private static boolean isSet(TorturedCluster cluster, HttpClient http, String security) {
-        return cluster.controllerIds().stream().anyMatch(id -> isSet(cluster.address(id), http, security));
+        return RunPlan.CONTROLLERS.stream().anyMatch(id -> isSet(cluster.address(id), http, security));
     }
 
     private static boolean isSet(String controller, HttpClient http, String security) {

@@ -6,11 +6,10 @@ import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.acceptance.torture.machine.RunTag;
 import io.quorate.acceptance.torture.machine.SmallDisk;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /** The machine resources of a run: the network, the small disk and the processes. {@link #close} releases them all. */
 public final class TortureEnvironment implements AutoCloseable {
@@ -22,51 +21,20 @@ public final class TortureEnvironment implements AutoCloseable {
 
     public TortureEnvironment(RunPlan plan, Consumer<String> onUnexpectedExit) {
         RunTag tag = RunTag.ofThisProcess();
-        this.network = network(plan, tag);
-        this.smallDisk = smallDisk(plan, tag);
-        this.cluster = new TorturedCluster(
-                plan, network, smallDisk.map(disk -> onSmallDisk(plan.workerIds())), onUnexpectedExit);
+        this.network = this.<Network>setUp(plan, FaultType.CUT, () -> Namespaces.make(tag, RunPlan.NODES))
+                .orElseGet(Loopback::new);
+        this.smallDisk = setUp(plan, FaultType.FILL_DISK, () -> SmallDisk.mount(tag, TorturedCluster.smallDisk(plan)));
+        this.cluster = new TorturedCluster(plan, network, smallDisk.isPresent(), onUnexpectedExit);
     }
 
-    private Network network(RunPlan plan, RunTag tag) {
-        if (plan.faults().contains(FaultType.CUT)) {
-            Optional<String> missing = Namespaces.missing();
-            if (missing.isPresent()) {
-                unsupportedFaults.put(FaultType.CUT, missing.get());
-                return new Loopback();
-            }
-            try {
-                return Namespaces.make(
-                        tag,
-                        Stream.concat(plan.controllerIds().stream(), plan.workerIds().stream())
-                                .toList());
-            } catch (IllegalStateException refused) {
-                unsupportedFaults.put(FaultType.CUT, String.valueOf(refused.getMessage()));
-            }
-        }
-        return new Loopback();
-    }
-
-    private Optional<SmallDisk> smallDisk(RunPlan plan, RunTag tag) {
-        if (!plan.faults().contains(FaultType.FILL_DISK)) {
+    /** Creates the resource that a fault type needs, unless the type is disabled or this machine does not support it. */
+    private <T> Optional<T> setUp(RunPlan plan, FaultType type, Supplier<T> resource) {
+        try {
+            return plan.faults().contains(type) ? Optional.of(resource.get()) : Optional.empty();
+        } catch (IllegalStateException unsupported) {
+            unsupportedFaults.put(type, String.valueOf(unsupported.getMessage()));
             return Optional.empty();
         }
-        Optional<String> missing = SmallDisk.missing();
-        if (missing.isEmpty()) {
-            try {
-                return Optional.of(
-                        SmallDisk.mount(tag, TorturedCluster.smallDisk(plan, onSmallDisk(plan.workerIds()))));
-            } catch (IllegalStateException refused) {
-                missing = Optional.of(String.valueOf(refused.getMessage()));
-            }
-        }
-        unsupportedFaults.put(FaultType.FILL_DISK, missing.orElseThrow());
-        return Optional.empty();
-    }
-
-    /** The worker whose data is on the small disk, if there is one. */
-    public static String onSmallDisk(List<String> workers) {
-        return workers.getLast();
     }
 
     /** Returns the fault types that this machine does not support, with the reasons. */

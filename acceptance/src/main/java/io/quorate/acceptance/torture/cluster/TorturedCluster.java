@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The node processes of a run. */
 public final class TorturedCluster implements AutoCloseable {
@@ -29,35 +28,33 @@ public final class TorturedCluster implements AutoCloseable {
 
     private final RunPlan plan;
     private final Network network;
-    private final Optional<String> onSmallDisk;
+    private final boolean hasSmallDisk;
     private final Optional<SecureRun> secure;
     private final Map<String, NodeUnderTest> nodes = new LinkedHashMap<>();
 
     /**
-     * @param onSmallDisk the worker whose data is under {@link #smallDisk}
+     * @param hasSmallDisk whether a file system is mounted at {@link #smallDisk}
      * @param onUnexpectedExit called when a process exits unexpectedly
      */
-    TorturedCluster(RunPlan plan, Network network, Optional<String> onSmallDisk, Consumer<String> onUnexpectedExit) {
+    TorturedCluster(RunPlan plan, Network network, boolean hasSmallDisk, Consumer<String> onUnexpectedExit) {
         this.plan = plan;
         this.network = network;
-        this.onSmallDisk = onSmallDisk;
+        this.hasSmallDisk = hasSmallDisk;
         this.secure = plan.secure() ? Optional.of(SecureRun.in(plan.directory().resolve("tls"))) : Optional.empty();
-        Stream.concat(plan.controllerIds().stream(), plan.workerIds().stream()).forEach(id -> {
-            List<String> command = network.inside(
-                    id,
-                    ChildCommand.of(nodePlan(id), flags(id), plan.workerIds().size()));
+        RunPlan.NODES.forEach(id -> {
+            List<String> command = network.inside(id, ChildCommand.of(nodePlan(id), flags(id), RunPlan.WORKERS.size()));
             nodes.put(id, new NodeUnderTest(id, plan.directory().resolve(id), data(id), command, onUnexpectedExit));
         });
     }
 
-    /** Where the file system of a worker with a small disk is mounted. */
-    static Path smallDisk(RunPlan plan, String id) {
-        return plan.directory().resolve(id).resolve("disk");
+    /** Returns the mount point of the small disk. */
+    static Path smallDisk(RunPlan plan) {
+        return plan.directory().resolve(RunPlan.SMALL_DISK_WORKER).resolve("disk");
     }
 
     private Path data(String id) {
-        boolean small = onSmallDisk.filter(id::equals).isPresent();
-        return (small ? smallDisk(plan, id) : plan.directory().resolve(id)).resolve("data");
+        boolean small = hasSmallDisk && id.equals(RunPlan.SMALL_DISK_WORKER);
+        return (small ? smallDisk(plan) : plan.directory().resolve(id)).resolve("data");
     }
 
     private NodePlan nodePlan(String id) {
@@ -80,27 +77,25 @@ public final class TorturedCluster implements AutoCloseable {
         if (node.isWorker()) {
             flags.put(
                     Setting.CONTROLLER_ADDRESSES,
-                    plan.controllerIds().stream().map(this::advertised).collect(Collectors.joining(",")));
+                    RunPlan.CONTROLLERS.stream().map(this::advertised).collect(Collectors.joining(",")));
             flags.put(Setting.DISK_RESERVE, Long.toString(DISK_RESERVE_BYTES));
             flags.put(Setting.LOG_MAX_BYTES, "64MiB");
         } else {
-            flags.put(Setting.WORKERS, Integer.toString(plan.workers()));
-            flags.put(Setting.PARTITIONS, Integer.toString(plan.partitions()));
+            flags.put(Setting.WORKERS, Integer.toString(RunPlan.WORKERS.size()));
+            flags.put(Setting.PARTITIONS, Integer.toString(RunPlan.PARTITIONS));
             flags.put(Setting.REPLICAS, Integer.toString(REPLICAS));
             flags.put(Setting.WRITE_QUORUM, Integer.toString(WRITE_QUORUM));
-            controllerGroup().ifPresent(group -> flags.put(Setting.CONTROLLERS, group.format()));
+            flags.put(Setting.CONTROLLERS, controllerGroup().format());
         }
         return flags;
     }
 
-    private Optional<ControllerGroup> controllerGroup() {
-        return plan.controllers() == 1
-                ? Optional.empty()
-                : Optional.of(new ControllerGroup(plan.controllerIds().stream()
-                        .map(this::nodePlan)
-                        .map(node -> new ControllerGroup.Member(
-                                node.id(), network.host(node.id()), node.httpPort(), node.peerPort()))
-                        .toList()));
+    private ControllerGroup controllerGroup() {
+        return new ControllerGroup(RunPlan.CONTROLLERS.stream()
+                .map(this::nodePlan)
+                .map(node -> new ControllerGroup.Member(
+                        node.id(), network.host(node.id()), node.httpPort(), node.peerPort()))
+                .toList());
     }
 
     /** Returns the URL at which clients reach a node. */
@@ -128,20 +123,8 @@ public final class TorturedCluster implements AutoCloseable {
         return nodes.values();
     }
 
-    public List<String> workerIds() {
-        return plan.workerIds();
-    }
-
-    public List<String> controllerIds() {
-        return plan.controllerIds();
-    }
-
     public Path backupTarget() {
         return plan.backupTarget();
-    }
-
-    public int partitions() {
-        return plan.partitions();
     }
 
     /** Starts every node that is not running. */

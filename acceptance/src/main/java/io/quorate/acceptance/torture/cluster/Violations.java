@@ -1,13 +1,13 @@
 package io.quorate.acceptance.torture.cluster;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Collects the violations of a run. Thread-safe. */
 public final class Violations {
     private final Consumer<String> events;
-    private final List<String> violations = new ArrayList<>();
+    private final List<String> violations = new CopyOnWriteArrayList<>();
 
     /** @param events receives each violation immediately */
     public Violations(Consumer<String> events) {
@@ -16,15 +16,11 @@ public final class Violations {
 
     /** Records a violated guarantee. */
     public void violation(String what) {
-        synchronized (violations) {
-            violations.add(what);
-        }
+        violations.add(what);
         events.accept("VIOLATION: " + what);
     }
 
     public List<String> violations() {
-        synchronized (violations) {
-            return List.copyOf(violations);
-        }
+        return List.copyOf(violations);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.torture.fault;
 
 import io.quorate.acceptance.torture.cluster.FaultType;
+import io.quorate.cli.Pause;
 import java.util.Set;
 
 /**
@@ -18,5 +19,15 @@ record ActiveFault(FaultType kind, String what, Set<String> affected, long fromN
 
     ActiveFault {
         affected = Set.copyOf(affected);
+    }
+
+    /** Returns a fault that is held for a fixed time. Its description is extended by that time. */
+    static ActiveFault timed(
+            FaultType kind, String what, Set<String> affected, long fromNanos, long millis, Runnable heal) {
+        return new ActiveFault(kind, what + forDuration(millis), affected, fromNanos, () -> Pause.millis(millis), heal);
+    }
+
+    static String forDuration(long millis) {
+        return " for %.1f s".formatted(millis / 1e3);
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.PartitionHealth;
-import io.quorate.acceptance.torture.cluster.TortureEnvironment;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.machine.Network;
@@ -39,7 +39,7 @@ public final class FaultInjector {
             Violations findings) {
         this.cluster = cluster;
         this.view = view;
-        this.cuts = new NetworkPartitions(cluster, network);
+        this.cuts = new NetworkPartitions(network);
         this.smallDisk = smallDisk;
         this.findings = findings;
     }
@@ -67,17 +67,17 @@ public final class FaultInjector {
     }
 
     private NodeUnderTest worker(SplittableRandom random, Set<String> spared) {
-        return oneOf(cluster.workerIds(), random, spared);
+        return oneOf(RunPlan.WORKERS, random, spared);
     }
 
     private NodeUnderTest controller(SplittableRandom random, Set<String> spared) {
         NodeUnderTest active = activeController(random, spared);
-        NodeUnderTest any = oneOf(cluster.controllerIds(), random, spared);
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, spared);
         return random.nextInt(3) > 0 ? active : any;
     }
 
     private NodeUnderTest activeController(SplittableRandom random, Set<String> spared) {
-        NodeUnderTest any = oneOf(cluster.controllerIds(), random, spared);
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, spared);
         return view.active()
                 .filter(id -> !spared.contains(id))
                 .map(cluster::node)
@@ -95,9 +95,17 @@ public final class FaultInjector {
         long millis = random.nextLong(500, 5_000);
         long from = System.nanoTime();
         worker.kill();
-        Runnable hold = untilReplaced ? () -> awaitReplaced(worker.id()) : lasting(millis);
-        String what = "kill -9 of " + worker.id() + (untilReplaced ? " until it is replaced" : lasts(millis));
-        return new ActiveFault(FaultType.KILL, what, Set.of(worker.id()), from, hold, worker::start);
+        String what = "kill -9 of " + worker.id();
+        Set<String> affected = Set.of(worker.id());
+        return untilReplaced
+                ? new ActiveFault(
+                        FaultType.KILL,
+                        what + " until it is replaced",
+                        affected,
+                        from,
+                        () -> awaitReplaced(worker.id()),
+                        worker::start)
+                : ActiveFault.timed(FaultType.KILL, what, affected, from, millis, worker::start);
     }
 
     private void awaitReplaced(String worker) {
@@ -111,12 +119,12 @@ public final class FaultInjector {
     private ActiveFault killAll(SplittableRandom random) {
         long millis = random.nextLong(100, 2_000);
         cluster.killAll();
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.KILL_ALL,
-                "kill -9 of all processes" + lasts(millis),
+                "kill -9 of all processes",
                 Set.of(),
                 ActiveFault.FROM_HEAL,
-                lasting(millis),
+                millis,
                 cluster::startAll);
     }
 
@@ -124,25 +132,20 @@ public final class FaultInjector {
         long millis = random.nextLong(500, 8_000);
         long from = System.nanoTime();
         controller.kill();
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.KILL_CONTROLLER,
-                "kill -9 of the controller " + controller.id() + lasts(millis),
+                "kill -9 of the controller " + controller.id(),
                 Set.of(controller.id()),
                 from,
-                lasting(millis),
+                millis,
                 controller::start);
     }
 
     private ActiveFault pause(FaultType kind, SplittableRandom random, NodeUnderTest node) {
         long millis = random.nextLong(300, random.nextBoolean() ? 1_500 : 8_000);
         node.pause();
-        return new ActiveFault(
-                kind,
-                "SIGSTOP of " + node.id() + lasts(millis),
-                Set.of(node.id()),
-                System.nanoTime(),
-                lasting(millis),
-                node::resume);
+        return ActiveFault.timed(
+                kind, "SIGSTOP of " + node.id(), Set.of(node.id()), System.nanoTime(), millis, node::resume);
     }
 
     private ActiveFault loseDisk(SplittableRandom random, NodeUnderTest worker) {
@@ -150,12 +153,12 @@ public final class FaultInjector {
         long from = System.nanoTime();
         worker.kill();
         worker.loseDisk();
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.LOSE_DISK,
-                "loss of the disk of " + worker.id() + lasts(millis),
+                "loss of the disk of " + worker.id(),
                 Set.of(worker.id()),
                 from,
-                lasting(millis),
+                millis,
                 worker::start);
     }
 
@@ -185,7 +188,7 @@ public final class FaultInjector {
                 .formatted(restored.id(), behind.id(), current.id());
         return new ActiveFault(
                 FaultType.OLD_DISK,
-                what + lasts(millis),
+                what + ActiveFault.forDuration(millis),
                 Set.of(restored.id(), behind.id(), current.id()),
                 from,
                 hold,
@@ -198,32 +201,27 @@ public final class FaultInjector {
         if (!worker.stop()) {
             findings.violation(worker.id() + " did not shut down gracefully in time");
         }
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.RESTART,
-                "graceful shutdown of " + worker.id() + lasts(millis),
+                "graceful shutdown of " + worker.id(),
                 Set.of(worker.id()),
                 from,
-                lasting(millis),
+                millis,
                 worker::start);
     }
 
     private ActiveFault fillDisk(SplittableRandom random, SmallDisk disk) {
         boolean completely = random.nextBoolean();
         long millis = random.nextLong(2_000, 6_000);
-        NodeUnderTest worker = cluster.node(TortureEnvironment.onSmallDisk(cluster.workerIds()));
+        NodeUnderTest worker = cluster.node(RunPlan.SMALL_DISK_WORKER);
         long from = System.nanoTime();
         if (completely) {
             worker.allowExit();
         }
         disk.fill(completely ? 0 : LEFT_ON_DISK_BYTES);
         String how = completely ? " completely full" : " filled beyond its reserve";
-        return new ActiveFault(
-                FaultType.FILL_DISK,
-                "disk of " + worker.id() + how + lasts(millis),
-                Set.of(worker.id()),
-                from,
-                lasting(millis),
-                () -> {
+        return ActiveFault.timed(
+                FaultType.FILL_DISK, "disk of " + worker.id() + how, Set.of(worker.id()), from, millis, () -> {
                     disk.free();
                     worker.restartAfterAllowedExit();
                 });
@@ -234,12 +232,12 @@ public final class FaultInjector {
         Path target = cluster.backupTarget();
         Path away = target.resolveSibling("backup-away");
         move(target, away);
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.TARGET_AWAY,
-                "backup target unavailable" + lasts(millis),
+                "backup target unavailable",
                 Set.of(),
                 System.nanoTime(),
-                lasting(millis),
+                millis,
                 () -> move(away, target));
     }
 
@@ -249,13 +247,5 @@ public final class FaultInjector {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    static String lasts(long millis) {
-        return " for %.1f s".formatted(millis / 1e3);
-    }
-
-    static Runnable lasting(long millis) {
-        return () -> Pause.millis(millis);
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.acceptance.torture.client.ClientWorkload;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.PartitionHealth;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.cli.Pause;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,10 +52,9 @@ public final class FaultScheduler {
     private final ControllerView view;
     private final ClientWorkload workload;
     private final Availability availability;
-    private final int partitions;
     private final Violations findings;
     private final Consumer<String> events;
-    private final List<FaultReport> reports = Collections.synchronizedList(new ArrayList<>());
+    private final List<FaultReport> reports = new ArrayList<>();
 
     public FaultScheduler(
             FaultInjector faults,
@@ -61,7 +62,6 @@ public final class FaultScheduler {
             ControllerView view,
             ClientWorkload workload,
             Availability availability,
-            int partitions,
             Violations findings,
             Consumer<String> events) {
         this.faults = faults;
@@ -69,7 +69,6 @@ public final class FaultScheduler {
         this.view = view;
         this.workload = workload;
         this.availability = availability;
-        this.partitions = partitions;
         this.findings = findings;
         this.events = events;
     }
@@ -98,8 +97,8 @@ public final class FaultScheduler {
         ActiveFault first = faults.inject(kind, random, Set.of());
         events.accept(first.what());
         Optional<ActiveFault> second = second(first, random);
-        Set<String> struck =
-                second.map(other -> union(first.affected(), other.affected())).orElse(first.affected());
+        Set<String> struck = new TreeSet<>(first.affected());
+        second.ifPresent(other -> struck.addAll(other.affected()));
         workload.avoid(struck);
         holdAndHeal(first, second);
         long healedNanos = System.nanoTime();
@@ -112,7 +111,7 @@ public final class FaultScheduler {
         }
         long wholeNanos = System.nanoTime();
         long fromNanos = first.fromNanos() == ActiveFault.FROM_HEAL ? healedNanos : first.fromNanos();
-        Set<Integer> affected = affected(before, first, second);
+        Set<Integer> affected = affected(before, struck);
         awaitWrites(affected, healedNanos);
         reports.add(report(first, second, affected, fromNanos, healedNanos, wholeNanos));
         return missing.isEmpty();
@@ -157,17 +156,9 @@ public final class FaultScheduler {
      * Returns the partitions led by an affected worker, or all partitions if the fault affects a controller or every
      * node.
      */
-    private Set<Integer> affected(PartitionHealth before, ActiveFault first, Optional<ActiveFault> second) {
-        Set<String> affected =
-                second.map(other -> union(first.affected(), other.affected())).orElse(first.affected());
-        boolean all = affected.isEmpty() || affected.stream().anyMatch(id -> id.startsWith("c"));
-        return all ? IntStream.range(0, partitions).boxed().collect(Collectors.toSet()) : before.ledBy(affected);
-    }
-
-    private static Set<String> union(Set<String> some, Set<String> others) {
-        Set<String> all = new java.util.TreeSet<>(some);
-        all.addAll(others);
-        return all;
+    private static Set<Integer> affected(PartitionHealth before, Set<String> nodes) {
+        boolean all = nodes.isEmpty() || nodes.stream().anyMatch(RunPlan.CONTROLLERS::contains);
+        return all ? IntStream.range(0, RunPlan.PARTITIONS).boxed().collect(Collectors.toSet()) : before.ledBy(nodes);
     }
 
     private void awaitWrites(Set<Integer> affected, long sinceNanos) {
@@ -204,8 +195,6 @@ public final class FaultScheduler {
 
     /** Returns the faults injected so far. */
     public List<FaultReport> reports() {
-        synchronized (reports) {
-            return List.copyOf(reports);
-        }
+        return List.copyOf(reports);
     }
 }

@@ -2,21 +2,18 @@ package io.quorate.acceptance.torture.fault;
 
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
-import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.machine.Network;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Injects network partitions. */
 final class NetworkPartitions {
-    private final TorturedCluster cluster;
     private final Network network;
 
-    NetworkPartitions(TorturedCluster cluster, Network network) {
-        this.cluster = cluster;
+    NetworkPartitions(Network network) {
         this.network = network;
     }
 
@@ -37,21 +34,21 @@ final class NetworkPartitions {
      * Isolates a node from some of the others.
      *
      * @param worker the usual target
-     * @param controller the target in one case out of five, if there are several controllers
+     * @param controller the target in one case out of five
      */
     ActiveFault begin(SplittableRandom random, NodeUnderTest worker, NodeUnderTest controller) {
-        boolean controllersTurn = cluster.controllerIds().size() > 1 && random.nextInt(5) == 0;
+        boolean controllersTurn = random.nextInt(5) == 0;
         String victim = (controllersTurn ? controller : worker).id();
         Direction direction = Direction.values()[random.nextInt(Direction.values().length)];
         long millis = random.nextLong(500, random.nextBoolean() ? 3_000 : 12_000);
         Others others = controllersTurn ? ofController(random, victim) : ofWorker(random, victim);
         others.ids().forEach(other -> cut(victim, other, direction));
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.CUT,
-                victim + " cut from " + others.words() + ", " + direction.words + FaultInjector.lasts(millis),
+                victim + " cut from " + others.words() + ", " + direction.words,
                 others.struckToo(victim),
                 System.nanoTime(),
-                FaultInjector.lasting(millis),
+                millis,
                 network::heal);
     }
 
@@ -77,31 +74,24 @@ final class NetworkPartitions {
     }
 
     private Others ofWorker(SplittableRandom random, String victim) {
-        List<String> workers = without(victim, cluster.workerIds());
+        List<String> workers = without(victim, RunPlan.WORKERS);
         return switch (random.nextInt(4)) {
             case 0 -> {
                 String other = workers.get(random.nextInt(workers.size()));
                 yield new Others(other, List.of(other));
             }
             case 1 -> new Others("all workers", workers);
-            case 2 -> new Others("all controllers", cluster.controllerIds());
-            default -> new Others("all others", all(victim));
+            case 2 -> new Others("all controllers", RunPlan.CONTROLLERS);
+            default -> new Others("all others", without(victim, RunPlan.NODES));
         };
     }
 
     private Others ofController(SplittableRandom random, String victim) {
         return switch (random.nextInt(3)) {
-            case 0 -> new Others("all controllers", without(victim, cluster.controllerIds()));
-            case 1 -> new Others("all workers", cluster.workerIds());
-            default -> new Others("all others", all(victim));
+            case 0 -> new Others("all controllers", without(victim, RunPlan.CONTROLLERS));
+            case 1 -> new Others("all workers", RunPlan.WORKERS);
+            default -> new Others("all others", without(victim, RunPlan.NODES));
         };
-    }
-
-    private List<String> all(String victim) {
-        return without(
-                victim,
-                Stream.concat(cluster.controllerIds().stream(), cluster.workerIds().stream())
-                        .toList());
     }
 
     private static List<String> without(String victim, List<String> ids) {

@@ -12,9 +12,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * One Linux network namespace per node, connected by a bridge that the clients also reach. The bridge has its own
@@ -44,55 +44,48 @@ public final class Namespaces implements Network {
         }
     }
 
-    /** Returns the reason why namespaces are unavailable, or empty if they may be available. */
-    public static Optional<String> missing() {
-        if (!SystemCommand.isRoot()) {
-            return Optional.of("network namespaces need root");
-        }
-        for (String program : List.of("ip", "nsenter")) {
-            if (!SystemCommand.exists(program)) {
-                return Optional.of("the program '" + program + "' is not on the PATH");
-            }
-        }
-        return Optional.empty();
-    }
-
     /** Creates the namespaces. On failure, cleans up and throws {@link IllegalStateException}. */
     public static Namespaces make(RunTag tag, List<String> ids) {
+        if (!SystemCommand.isRoot()) {
+            throw new IllegalStateException("network namespaces need root");
+        }
+        SystemCommand.requireProgram("ip");
+        SystemCommand.requireProgram("nsenter");
         Namespaces made = new Namespaces(tag, freePrefix(), ids);
-        boolean whole = false;
         try {
             made.build();
-            whole = true;
             return made;
-        } finally {
-            if (!whole) {
-                made.close();
-            }
+        } catch (RuntimeException e) {
+            made.close();
+            throw e;
         }
     }
 
     private void build() {
         String net = tag.of(SWITCH);
         String clients = tag.text();
-        SystemCommand.runOrThrow("ip", "netns", "add", net);
-        SystemCommand.runOrThrow("ip", "-n", net, "link", "add", "bridge", "type", "bridge");
-        SystemCommand.runOrThrow("ip", "-n", net, "link", "set", "bridge", "up");
-        SystemCommand.runOrThrow("ip", "link", "add", clients, "type", "veth", "peer", "name", "clients", "netns", net);
-        SystemCommand.runOrThrow("ip", "-n", net, "link", "set", "clients", "master", "bridge", "up");
-        SystemCommand.runOrThrow("ip", "addr", "add", prefix + "1/24", "dev", clients);
-        SystemCommand.runOrThrow("ip", "link", "set", clients, "up");
+        ip("netns", "add", net);
+        ip("-n", net, "link", "add", "bridge", "type", "bridge");
+        ip("-n", net, "link", "set", "bridge", "up");
+        ip("link", "add", clients, "type", "veth", "peer", "name", "clients", "netns", net);
+        ip("-n", net, "link", "set", "clients", "master", "bridge", "up");
+        ip("addr", "add", prefix + "1/24", "dev", clients);
+        ip("link", "set", clients, "up");
         hosts.forEach((id, host) -> {
             String name = tag.of(id);
-            SystemCommand.runOrThrow("ip", "netns", "add", name);
-            SystemCommand.runOrThrow(
-                    "ip", "-n", net, "link", "add", id, "type", "veth", "peer", "name", "eth0", "netns", name);
-            SystemCommand.runOrThrow("ip", "-n", net, "link", "set", id, "master", "bridge", "up");
-            SystemCommand.runOrThrow("ip", "-n", name, "link", "set", "lo", "up");
-            SystemCommand.runOrThrow("ip", "-n", name, "addr", "add", host + "/24", "dev", "eth0");
-            SystemCommand.runOrThrow("ip", "-n", name, "link", "set", "eth0", "up");
+            ip("netns", "add", name);
+            ip("-n", net, "link", "add", id, "type", "veth", "peer", "name", "eth0", "netns", name);
+            ip("-n", net, "link", "set", id, "master", "bridge", "up");
+            ip("-n", name, "link", "set", "lo", "up");
+            ip("-n", name, "addr", "add", host + "/24", "dev", "eth0");
+            ip("-n", name, "link", "set", "eth0", "up");
         });
         hosts.values().forEach(Namespaces::mustReach);
+    }
+
+    private static void ip(String... arguments) {
+        SystemCommand.runOrThrow(
+                Stream.concat(Stream.of("ip"), Stream.of(arguments)).toArray(String[]::new));
     }
 
     /** Fails unless the host is reachable. A refused connection counts as reachable. */
@@ -150,26 +143,13 @@ public final class Namespaces implements Network {
     @Override
     public void cut(String from, String to) {
         cuts.add(List.of(from, to));
-        SystemCommand.runOrThrow(
-                "ip",
-                "-n",
-                tag.of(from),
-                "neigh",
-                "replace",
-                host(to),
-                "lladdr",
-                UNUSED_MAC,
-                "dev",
-                "eth0",
-                "nud",
-                "permanent");
+        ip("-n", tag.of(from), "neigh", "replace", host(to), "lladdr", UNUSED_MAC, "dev", "eth0", "nud", "permanent");
     }
 
     @Override
     public void heal() {
         for (List<String> pair : Set.copyOf(cuts)) {
-            SystemCommand.runOrThrow(
-                    "ip", "-n", tag.of(pair.getFirst()), "neigh", "del", host(pair.getLast()), "dev", "eth0");
+            ip("-n", tag.of(pair.getFirst()), "neigh", "del", host(pair.getLast()), "dev", "eth0");
             cuts.remove(pair);
         }
     }

@@ -13,6 +13,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Cleans up after killed runs: processes, network namespaces, mounts and the data in the run directory. */
 public final class RunCleanup {
@@ -34,7 +35,7 @@ public final class RunCleanup {
             }
             if (SystemCommand.isRoot()) {
                 removeNamespaces();
-                removeInterfaces();
+                leftovers(INTERFACES).forEach(name -> SystemCommand.run("ip", "link", "del", name));
                 unmount();
             }
             emptyIfOwned(directory);
@@ -79,31 +80,34 @@ public final class RunCleanup {
 
     /** Every process in a run's namespace was started by that run, so it is safe to kill. */
     private static void removeNamespaces() throws IOException {
-        for (Path each : Files.isDirectory(NAMESPACES) ? children(NAMESPACES) : List.<Path>of()) {
-            String name = String.valueOf(each.getFileName());
-            if (RunTag.in(name).filter(RunTag::isOver).isPresent()) {
-                SystemCommand.run("ip", "netns", "pids", name)
-                        .output()
-                        .lines()
-                        .forEach(pid -> SystemCommand.run("/bin/sh", "-c", "kill -KILL " + pid));
-                SystemCommand.run("ip", "netns", "del", name);
-            }
+        for (String name : leftovers(NAMESPACES)) {
+            SystemCommand.run("ip", "netns", "pids", name)
+                    .output()
+                    .lines()
+                    .forEach(pid -> SystemCommand.run("/bin/sh", "-c", "kill -KILL " + pid));
+            SystemCommand.run("ip", "netns", "del", name);
         }
     }
 
-    private static void removeInterfaces() throws IOException {
-        for (Path each : Files.isDirectory(INTERFACES) ? children(INTERFACES) : List.<Path>of()) {
-            String name = String.valueOf(each.getFileName());
-            if (RunTag.in(name).filter(RunTag::isOver).isPresent()) {
-                SystemCommand.run("ip", "link", "del", name);
-            }
+    /** Returns the names in the directory that belong to runs that have exited. */
+    private static List<String> leftovers(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
         }
+        return children(directory).stream()
+                .map(each -> String.valueOf(each.getFileName()))
+                .filter(RunCleanup::isLeftover)
+                .toList();
+    }
+
+    private static boolean isLeftover(String name) {
+        return RunTag.in(name).filter(RunTag::isOver).isPresent();
     }
 
     private static void unmount() throws IOException {
         for (String line : Files.readAllLines(MOUNTS)) {
             String[] words = line.split(" ", -1);
-            if (RunTag.in(words[0]).filter(RunTag::isOver).isPresent()) {
+            if (isLeftover(words[0])) {
                 SystemCommand.run("umount", "-l", words[1].replace("\\040", " "));
             }
         }
@@ -134,8 +138,7 @@ public final class RunCleanup {
             }
 
             @Override
-            public FileVisitResult postVisitDirectory(Path visited, @org.jspecify.annotations.Nullable IOException e)
-                    throws IOException {
+            public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException e) throws IOException {
                 if (e != null) {
                     throw e;
                 }

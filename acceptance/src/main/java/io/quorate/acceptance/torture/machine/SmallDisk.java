@@ -7,7 +7,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 
 /** A small tmpfs that holds one worker's data and can be filled up. */
 public final class SmallDisk implements AutoCloseable {
@@ -20,16 +19,12 @@ public final class SmallDisk implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Returns the reason why a tmpfs cannot be mounted, or empty if it may be possible. */
-    public static Optional<String> missing() {
-        if (!SystemCommand.isRoot()) {
-            return Optional.of("mounting a small file system needs root");
-        }
-        return SystemCommand.exists("mount") ? Optional.empty() : Optional.of("the program 'mount' is not on the PATH");
-    }
-
     /** Mounts the file system, or throws {@link IllegalStateException}. */
     public static SmallDisk mount(RunTag tag, Path directory) {
+        if (!SystemCommand.isRoot()) {
+            throw new IllegalStateException("mounting a small file system needs root");
+        }
+        SystemCommand.requireProgram("mount");
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {

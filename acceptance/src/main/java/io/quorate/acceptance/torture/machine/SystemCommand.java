@@ -20,11 +20,7 @@ final class SystemCommand {
      *
      * @param output stdout and stderr, trimmed
      */
-    record ExitResult(int exitCode, String output) {
-        boolean isDone() {
-            return exitCode == 0;
-        }
-    }
+    record ExitResult(int exitCode, String output) {}
 
     /** Runs the command. The exit code is 127 if it is not installed. */
     static ExitResult run(String... words) {
@@ -50,17 +46,19 @@ final class SystemCommand {
     /** Runs the command and throws if it does not succeed. */
     static void runOrThrow(String... words) {
         ExitResult ended = run(words);
-        if (!ended.isDone()) {
+        if (ended.exitCode() != 0) {
             throw new IllegalStateException("'" + String.join(" ", words) + "' failed: " + ended.output());
         }
     }
 
-    /** Whether the program is on the PATH. */
-    static boolean exists(String name) {
+    /** Throws {@link IllegalStateException} if the program is not on the PATH. */
+    static void requireProgram(String name) {
         String path = System.getenv("PATH");
-        return path != null
-                && Arrays.stream(path.split(File.pathSeparator))
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
+        if (path == null
+                || Arrays.stream(path.split(File.pathSeparator))
+                        .noneMatch(directory -> Files.isExecutable(Path.of(directory, name)))) {
+            throw new IllegalStateException("the program '" + name + "' is not on the PATH");
+        }
     }
 
     static boolean isRoot() {
