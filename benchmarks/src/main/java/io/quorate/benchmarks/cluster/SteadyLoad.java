@@ -46,12 +46,6 @@ final class SteadyLoad implements MeasurementListener, AutoCloseable {
     }
 
     @Override
-    public void onStart() {}
-
-    @Override
-    public void onEnd() {}
-
-    @Override
     public boolean shouldStop() {
         return reconnect || ended;
     }

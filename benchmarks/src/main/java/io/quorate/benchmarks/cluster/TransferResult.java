@@ -36,12 +36,6 @@ public record TransferResult(double mebibytes, double seconds, LoadResult calm, 
     /** Stops a load when the future completes. */
     private record Until(CompletableFuture<?> done) implements MeasurementListener {
         @Override
-        public void onStart() {}
-
-        @Override
-        public void onEnd() {}
-
-        @Override
         public boolean shouldStop() {
             return done.isDone();
         }

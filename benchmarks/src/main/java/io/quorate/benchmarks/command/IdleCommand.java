@@ -5,11 +5,8 @@ import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.Idle;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.Output;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate bench idle}: the CPU use of an idle cluster. */
@@ -18,13 +15,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Starts a controller and workers as processes, leaves them idle, and reports the CPU time that"
                 + " they use.")
-public final class IdleCommand implements Callable<Integer> {
-    @Mixin
-    private Output output = new Output();
-
-    @Mixin
-    private DataDirectoryOption work = new DataDirectoryOption();
-
+public final class IdleCommand extends ClusterCommand {
     @Option(
             names = "--workers",
             paramLabel = "N",
@@ -48,7 +39,7 @@ public final class IdleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Workspace workspace = new Workspace(work.make(), new Content(Content.STAMP_BYTES), 1)) {
+        try (Workspace workspace = workspace(1, Content.STAMP_BYTES)) {
             Idle idle = IdleBenchmark.watch(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
             output.print(idle.text(), idle);
             return ExitCode.OK;

@@ -14,7 +14,6 @@ import io.quorate.benchmarks.report.RunDescription;
 import io.quorate.benchmarks.report.Series;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -25,15 +24,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate bench peers}: compares Quorate with etcd and Redis. */
 @Command(
@@ -43,16 +37,7 @@ import picocli.CommandLine.Spec;
             "Starts Quorate, etcd and Redis, puts the same load on each in turn, and reports the ratios.",
             "This takes about 15 minutes and needs an otherwise idle machine."
         })
-public final class PeersCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output output = new Output();
-
-    @Mixin
-    private DataDirectoryOption work = new DataDirectoryOption();
-
+public final class PeersCommand extends ClusterCommand {
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
     private int rounds;
 
@@ -110,8 +95,8 @@ public final class PeersCommand implements Callable<Integer> {
         Map<Boolean, List<Series>> series = series().stream()
                 .collect(Collectors.partitioningBy(one -> one.subject().store().isOfProcesses()));
         int slices = Math.ceilDiv(warmUp, FirstMinute.SLICE_SECONDS);
-        try (Workspace workspace = new Workspace(work.make(), new Content(valueBytes), keys);
-                Stores stores = new Stores(workspace, slices, line -> output.event("progress", line))) {
+        try (Workspace workspace = workspace(keys, valueBytes);
+                Stores stores = new Stores(workspace, slices, this::progress)) {
             List<Measurement> measurements = new ArrayList<>();
             for (List<Series> together : series.values()) {
                 stores.replace(together.stream()
@@ -132,16 +117,13 @@ public final class PeersCommand implements Callable<Integer> {
 
     private List<Series> series() {
         if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 10_000 || valueBytes < Content.STAMP_BYTES) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
-                            + " --value-bytes at least " + Content.STAMP_BYTES + ".");
+            throw usageError("--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
+                    + " --value-bytes at least " + Content.STAMP_BYTES + ".");
         }
         List<Series> series = Comparison.series(one -> only.contains(one.subject())
                 && (loads.isEmpty() || loads.contains(one.load().toString())));
         if (series.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--only and --load leave nothing to compare: try --only quorate,redis.");
+            throw usageError("--only and --load leave nothing to compare: try --only quorate,redis.");
         }
         return series;
     }

@@ -6,18 +6,11 @@ import io.quorate.benchmarks.cluster.RereplicationBenchmark;
 import io.quorate.benchmarks.cluster.TransferResult;
 import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.SummaryRow;
-import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate bench recovery}: failover time and re-replication speed. */
 @Command(
@@ -27,21 +20,12 @@ import picocli.CommandLine.Spec;
             "Kills leaders under write load and reports the failover time.",
             "Then stops a worker permanently and reports the re-replication speed and its effect on" + " write latency."
         })
-public final class RecoveryCommand implements Callable<Integer> {
+public final class RecoveryCommand extends ClusterCommand {
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
     private static final int LARGE_VALUE_BYTES = 4 << 10;
     private static final int LARGE_VALUES_PER_MEBI = (1 << 20) / LARGE_VALUE_BYTES;
     private static final int MAX_FILL_MEBI = 100 << 10;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output output = new Output();
-
-    @Mixin
-    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--kills",
@@ -61,23 +45,20 @@ public final class RecoveryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (kills < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--kills must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI + ".");
+            throw usageError("--kills must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI + ".");
         }
         List<SummaryRow> goals = new ArrayList<>();
         if (kills > 0) {
-            output.event("progress", "Starting and filling three workers…");
-            try (Workspace workspace = new Workspace(work.make(), new Content(VALUE_BYTES), KEYS)) {
+            progress("Starting and filling three workers…");
+            try (Workspace workspace = workspace(KEYS, VALUE_BYTES)) {
                 goals.addAll(RecoverySummary.of(
                         FailoverBenchmark.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
             }
         }
         if (fillMebi > 0) {
             int keys = fillMebi * LARGE_VALUES_PER_MEBI;
-            try (Workspace workspace = new Workspace(work.make(), new Content(LARGE_VALUE_BYTES), keys)) {
-                TransferResult copying =
-                        RereplicationBenchmark.measure(workspace, line -> output.event("progress", line));
+            try (Workspace workspace = workspace(keys, LARGE_VALUE_BYTES)) {
+                TransferResult copying = RereplicationBenchmark.measure(workspace, this::progress);
                 output.print(copying.text(), copying);
                 goals.addAll(RecoverySummary.of(copying));
             }

@@ -5,19 +5,12 @@ import io.quorate.benchmarks.cluster.KeyCountResult;
 import io.quorate.benchmarks.cluster.PartitionCountBenchmark;
 import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.SummaryRow;
-import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate bench size}: scaling with the number of keys and partitions. */
 @Command(
@@ -28,18 +21,9 @@ import picocli.CommandLine.Spec;
                     + " numbers of keys.",
             "Then reports startup time and idle CPU use with different numbers of partitions."
         })
-public final class SizeCommand implements Callable<Integer> {
+public final class SizeCommand extends ClusterCommand {
     private static final int VALUE_BYTES = 100;
     private static final int MAX_KEYS = 50_000_000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output output = new Output();
-
-    @Mixin
-    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--keys",
@@ -64,22 +48,20 @@ public final class SizeCommand implements Callable<Integer> {
     public Integer call() {
         if (keys.stream().anyMatch(count -> count < 0 || count > MAX_KEYS)
                 || partitions.stream().anyMatch(count -> count < 0 || Integer.bitCount(count) > 1)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--keys must be between 0 and " + MAX_KEYS + ", and --partitions 0 or powers of two.");
+            throw usageError("--keys must be between 0 and " + MAX_KEYS + ", and --partitions 0 or powers of two.");
         }
         String[] flags = memory == null ? new String[0] : new String[] {"--memory=" + memory};
         List<KeyCountResult> byKeys = new ArrayList<>();
         for (int count : keys.stream().filter(wanted -> wanted > 0).toList()) {
-            output.event("progress", "Filling three workers with %,d keys…".formatted(count));
-            try (Workspace workspace = workspace(count)) {
-                byKeys.add(KeyCountBenchmark.measure(workspace, line -> output.event("progress", line), flags));
+            progress("Filling three workers with %,d keys…".formatted(count));
+            try (Workspace workspace = workspace(count, VALUE_BYTES)) {
+                byKeys.add(KeyCountBenchmark.measure(workspace, this::progress, flags));
             }
         }
         List<SummaryRow> goals = new ArrayList<>();
         for (int count : partitions.stream().filter(wanted -> wanted > 0).toList()) {
-            output.event("progress", "Starting three workers with %,d partitions…".formatted(count));
-            try (Workspace workspace = workspace(1)) {
+            progress("Starting three workers with %,d partitions…".formatted(count));
+            try (Workspace workspace = workspace(1, VALUE_BYTES)) {
                 PartitionCountBenchmark figures = PartitionCountBenchmark.measure(workspace, count, flags);
                 output.print(figures.text(), figures);
                 goals.addAll(figures.goals());
@@ -92,9 +74,5 @@ public final class SizeCommand implements Callable<Integer> {
             output.print(SummaryRow.table(goals), goals);
         }
         return ExitCode.OK;
-    }
-
-    private Workspace workspace(int count) {
-        return new Workspace(work.make(), new Content(VALUE_BYTES), count);
     }
 }

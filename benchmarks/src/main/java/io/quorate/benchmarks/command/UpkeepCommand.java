@@ -3,18 +3,11 @@ package io.quorate.benchmarks.command;
 import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
 import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.SummaryRow;
-import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate bench upkeep}: the speed of backup, drain and restore. */
 @Command(
@@ -25,20 +18,11 @@ import picocli.CommandLine.Spec;
                     + " write latency.",
             "Then restores many small keys into a new cluster."
         })
-public final class UpkeepCommand implements Callable<Integer> {
+public final class UpkeepCommand extends ClusterCommand {
     private static final int VALUE_BYTES = 4 << 10;
     private static final int VALUES_PER_MEBI = (1 << 20) / VALUE_BYTES;
     private static final int SMALL_VALUE_BYTES = 100;
     private static final int MAX_FILL_MEBI = 100 << 10;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output output = new Output();
-
-    @Mixin
-    private DataDirectoryOption work = new DataDirectoryOption();
 
     @Option(
             names = "--fill-mib",
@@ -65,21 +49,18 @@ public final class UpkeepCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (rate < 0 || restoreKeys < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--rate and --restore-keys must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI
-                            + ".");
+            throw usageError("--rate and --restore-keys must be at least 0, and --fill-mib between 0 and "
+                    + MAX_FILL_MEBI + ".");
         }
         List<SummaryRow> goals = new ArrayList<>();
         if (fillMebi > 0) {
-            try (Workspace workspace =
-                    new Workspace(work.make(), new Content(VALUE_BYTES), fillMebi * VALUES_PER_MEBI)) {
-                goals.addAll(MaintenanceBenchmark.measure(workspace, rate, line -> output.event("progress", line)));
+            try (Workspace workspace = workspace(fillMebi * VALUES_PER_MEBI, VALUE_BYTES)) {
+                goals.addAll(MaintenanceBenchmark.measure(workspace, rate, this::progress));
             }
         }
         if (restoreKeys > 0) {
-            try (Workspace workspace = new Workspace(work.make(), new Content(SMALL_VALUE_BYTES), restoreKeys)) {
-                goals.add(MaintenanceBenchmark.restore(workspace, line -> output.event("progress", line)));
+            try (Workspace workspace = workspace(restoreKeys, SMALL_VALUE_BYTES)) {
+                goals.add(MaintenanceBenchmark.restore(workspace, this::progress));
             }
         }
         output.print(SummaryRow.table(goals), goals);

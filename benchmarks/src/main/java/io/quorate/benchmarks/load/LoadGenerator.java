@@ -66,8 +66,7 @@ public final class LoadGenerator {
     /** Verifies a sample of the acknowledged writes. */
     public ReadBackResult readBack() {
         ReadBack workload = new ReadBack(ledger);
-        int request = workload.size();
         driver.run(workload, READ_BACK, FILL_LIMIT);
-        return workload.findings(request);
+        return workload.result();
     }
 }

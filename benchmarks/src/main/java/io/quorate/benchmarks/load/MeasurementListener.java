@@ -3,19 +3,13 @@ package io.quorate.benchmarks.load;
 /** Observes the measured interval of a load. Called on the load generator's thread. */
 public interface MeasurementListener {
     /** A listener that does nothing. */
-    MeasurementListener NONE = new MeasurementListener() {
-        @Override
-        public void onStart() {}
-
-        @Override
-        public void onEnd() {}
-    };
+    MeasurementListener NONE = new MeasurementListener() {};
 
     /** Called when the warm-up ends. */
-    void onStart();
+    default void onStart() {}
 
     /** Called when no more requests will be sent. */
-    void onEnd();
+    default void onEnd() {}
 
     /** Whether the load should stop early. */
     default boolean shouldStop() {

@@ -16,6 +16,7 @@ final class ReadBack implements Workload {
     private final WriteTracker ledger;
     private final Deque<Integer> keys = new ArrayDeque<>();
     private final List<String> described = new ArrayList<>();
+    private final int sampled;
     private int left;
     private int lost;
 
@@ -27,15 +28,12 @@ final class ReadBack implements Workload {
                 keys.add(key);
             }
         }
-        left = keys.size();
+        sampled = keys.size();
+        left = sampled;
     }
 
-    ReadBackResult findings(int request) {
-        return new ReadBackResult(request, lost, described);
-    }
-
-    int size() {
-        return left;
+    ReadBackResult result() {
+        return new ReadBackResult(sampled, lost, described);
     }
 
     @Override

@@ -16,19 +16,11 @@ import java.util.List;
  * Drives all connections from one thread, because the load generator shares the machine with the servers and must use
  * little CPU.
  */
-final class SocketDriver implements Driver {
+record SocketDriver(Routing spread, WireFactory wires) implements Driver {
     private static final int CONNECT_LIMIT_MILLIS = 5_000;
     private static final long CONNECT_ALL_LIMIT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long SELECT_MILLIS = 100;
     private static final long SILENCE_LIMIT_NANOS = Duration.ofSeconds(15).toNanos();
-
-    private final Routing spread;
-    private final WireFactory wires;
-
-    SocketDriver(Routing spread, WireFactory wires) {
-        this.spread = spread;
-        this.wires = wires;
-    }
 
     @Override
     public void run(Workload workload, Load width, Duration limit) {

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.peers;
 
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
+import io.quorate.benchmarks.load.WireFactory;
 import io.quorate.benchmarks.wire.EtcdWire;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,17 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A three-member etcd cluster with default settings, except for a larger storage quota. */
-public final class EtcdStore implements Store {
+final class EtcdStore {
     private static final Program ETCD = new Program("etcd", "etcd", "etcd-server");
     private static final int MEMBERS = 3;
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
     private static final long QUOTA_BYTES = 8L << 30;
 
-    private final List<ServerProcess> processes = new ArrayList<>();
-    private final LoadGenerator generator;
+    private EtcdStore() {}
 
     /** Starts the servers and waits until they are ready. */
-    public EtcdStore(Workspace workspace) {
+    static Store start(Workspace workspace) {
+        List<ServerProcess> processes = new ArrayList<>();
         Path program = ETCD.path();
         int port = workspace.ports().take(2 * MEMBERS);
         String cluster = IntStream.range(0, MEMBERS)
@@ -41,7 +42,8 @@ public final class EtcdStore implements Store {
         Routing spread = Routing.any(IntStream.range(port, port + MEMBERS)
                 .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
                 .toList());
-        generator = LoadGenerator.over(spread, places -> new EtcdWire(workspace.content(), places), workspace.keys());
+        WireFactory wires = places -> new EtcdWire(workspace.content(), places);
+        return new PeerStore(ETCD.text(), processes, LoadGenerator.over(spread, wires, workspace.keys()));
     }
 
     private static String url(int port) {
@@ -59,27 +61,5 @@ public final class EtcdStore implements Store {
                 "--initial-advertise-peer-urls=" + peers,
                 "--initial-cluster=" + cluster,
                 "--quota-backend-bytes=" + QUOTA_BYTES);
-    }
-
-    @Override
-    public LoadGenerator generator(Subject subject) {
-        return generator;
-    }
-
-    @Override
-    public List<ProcessHandle> processes() {
-        return processes.stream()
-                .flatMap(process -> process.processes().stream())
-                .toList();
-    }
-
-    @Override
-    public String version() {
-        return ETCD.text();
-    }
-
-    @Override
-    public void close() {
-        processes.forEach(ServerProcess::close);
     }
 }

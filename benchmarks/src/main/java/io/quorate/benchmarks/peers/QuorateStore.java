@@ -100,16 +100,12 @@ public final class QuorateStore implements Store {
 
     /** Returns the controller's HTTP address. */
     public String controller() {
-        return http(0);
+        return "http://127.0.0.1:" + port;
     }
 
     /** Returns a worker's HTTP address. */
     public String worker(int number) {
-        return http(number);
-    }
-
-    private String http(int part) {
-        return "http://127.0.0.1:" + (port + part);
+        return "http://127.0.0.1:" + (port + number);
     }
 
     /** Returns the number of workers, which are numbered from 1. */

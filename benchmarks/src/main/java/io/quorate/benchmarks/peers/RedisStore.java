@@ -2,6 +2,7 @@ package io.quorate.benchmarks.peers;
 
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
+import io.quorate.benchmarks.load.WireFactory;
 import io.quorate.benchmarks.wire.RedisWire;
 import io.quorate.benchmarks.wire.Wait;
 import java.lang.module.ModuleDescriptor.Version;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Redis or Valkey: a primary and two replicas, with {@code appendfsync always}. */
-public final class RedisStore implements Store {
+final class RedisStore {
     private static final List<Program> PROGRAMS = List.of(
             new Program("Redis", "redis-server", "redis-server"),
             new Program("Valkey", "valkey-server", "valkey-server"));
@@ -22,24 +23,23 @@ public final class RedisStore implements Store {
     private static final int REPLICAS = 2;
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
 
-    private final List<ServerProcess> processes = new ArrayList<>();
-    private final Program program;
-    private final Wait wait;
-    private final LoadGenerator generator;
+    private RedisStore() {}
 
     /** Starts the servers and waits until they are ready. */
-    public RedisStore(Workspace workspace) {
+    static Store start(Workspace workspace) {
+        List<ServerProcess> processes = new ArrayList<>();
         Optional<Program> best =
                 PROGRAMS.stream().filter(RedisStore::hasWaitAof).findFirst();
-        program = best.orElse(PROGRAMS.getFirst());
-        wait = best.isPresent() ? Wait.DISKS : Wait.REPLICA;
+        Program program = best.orElse(PROGRAMS.getFirst());
+        Wait wait = best.isPresent() ? Wait.DISKS : Wait.REPLICA;
         int port = workspace.ports().take(1 + REPLICAS);
         for (int server = 0; server <= REPLICAS; server++) {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
         }
         processes.getFirst().await(READY_LIMIT, () -> replicasOnline(port) == REPLICAS);
         Routing spread = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        generator = LoadGenerator.over(spread, places -> new RedisWire(workspace.content(), wait), workspace.keys());
+        WireFactory wires = places -> new RedisWire(workspace.content(), wait);
+        return new PeerStore(version(program, wait), processes, LoadGenerator.over(spread, wires, workspace.keys()));
     }
 
     private static boolean hasWaitAof(Program program) {
@@ -69,20 +69,7 @@ public final class RedisStore implements Store {
                 : -1;
     }
 
-    @Override
-    public LoadGenerator generator(Subject subject) {
-        return generator;
-    }
-
-    @Override
-    public List<ProcessHandle> processes() {
-        return processes.stream()
-                .flatMap(process -> process.processes().stream())
-                .toList();
-    }
-
-    @Override
-    public String version() {
+    private static String version(Program program, Wait wait) {
         return "%s, writes acknowledged after `%s`%s"
                 .formatted(
                         program.text(),
@@ -91,10 +78,5 @@ public final class RedisStore implements Store {
                                 ? ""
                                 : ": a weaker guarantee than Quorate's, as the replica's disk may lack them. Redis 7.2 and"
                                         + " Valkey have `" + Wait.DISKS.command() + "`");
-    }
-
-    @Override
-    public void close() {
-        processes.forEach(ServerProcess::close);
     }
 }

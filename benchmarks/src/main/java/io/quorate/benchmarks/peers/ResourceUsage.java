@@ -45,11 +45,9 @@ public final class ResourceUsage implements MeasurementListener {
     }
 
     private long cpuMicros() {
-        long sum = 0;
-        for (ProcessHandle process : processes) {
-            sum += ProcessStats.cpuMicros(process.pid());
-        }
-        return sum;
+        return processes.stream()
+                .mapToLong(process -> ProcessStats.cpuMicros(process.pid()))
+                .sum();
     }
 
     /** Waits up to five seconds for the servers to finish their background work. */

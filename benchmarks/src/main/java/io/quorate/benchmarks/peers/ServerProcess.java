@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,19 +22,14 @@ final class ServerProcess implements AutoCloseable {
     private final Process process;
     private final Path log;
 
-    private ServerProcess(String name, Process process, Path log) {
-        this.name = name;
-        this.process = process;
-        this.log = log;
-    }
-
     /**
      * Starts a server.
      *
      * @param directory an existing working directory, which receives the output as {@code NAME.log}
      */
-    static ServerProcess start(String name, Path directory, List<String> command) {
-        Path log = directory.resolve(name + ".log");
+    ServerProcess(String name, Path directory, List<String> command) {
+        this.name = name;
+        this.log = directory.resolve(name + ".log");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -43,7 +37,7 @@ final class ServerProcess implements AutoCloseable {
                 .redirectOutput(log.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         try {
-            return new ServerProcess(name, builder.start(), log);
+            this.process = builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -98,7 +92,7 @@ final class ServerProcess implements AutoCloseable {
     /** Shuts the server down gracefully, or forcibly after a timeout, and then kills any remaining descendants. */
     @Override
     public void close() {
-        List<ProcessHandle> own = new ArrayList<>(processes());
+        List<ProcessHandle> own = processes();
         process.destroy();
         try {
             if (!process.waitFor(END_LIMIT.toSeconds(), TimeUnit.SECONDS)) {

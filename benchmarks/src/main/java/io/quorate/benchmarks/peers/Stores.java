@@ -69,8 +69,8 @@ public final class Stores implements AutoCloseable {
     private static Store started(StoreKind kind, Workspace workspace) {
         return switch (kind) {
             case QUORATE, PROCESSES, TUNED -> new QuorateStore(workspace, WORKERS, kind);
-            case ETCD -> new EtcdStore(workspace);
-            case REDIS -> new RedisStore(workspace);
+            case ETCD -> EtcdStore.start(workspace);
+            case REDIS -> RedisStore.start(workspace);
         };
     }
 

@@ -57,7 +57,7 @@ public final class Workspace implements AutoCloseable {
         }
         try {
             Path own = Files.createDirectory(directory.resolve(started.size() + "-" + name));
-            ServerProcess process = ServerProcess.start(name, own, command);
+            ServerProcess process = new ServerProcess(name, own, command);
             started.add(process);
             return process;
         } catch (IOException e) {

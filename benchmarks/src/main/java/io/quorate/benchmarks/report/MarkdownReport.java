@@ -10,23 +10,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats the results of {@code bench peers} as Markdown tables. */
-public final class MarkdownReport {
+public record MarkdownReport(
+        RunDescription facts,
+        List<Measurement> measurements,
+        List<FirstMinute> firstMinutes,
+        List<CommandLineCost> commandLine) {
     private static final double MEBI = 1 << 20;
 
-    private final RunDescription facts;
-    private final List<Measurement> measurements;
-    private final List<FirstMinute> firstMinutes;
-    private final List<CommandLineCost> commands;
-
-    public MarkdownReport(
-            RunDescription facts,
-            List<Measurement> measurements,
-            List<FirstMinute> firstMinutes,
-            List<CommandLineCost> commands) {
-        this.facts = facts;
-        this.measurements = List.copyOf(measurements);
-        this.firstMinutes = List.copyOf(firstMinutes);
-        this.commands = List.copyOf(commands);
+    public MarkdownReport {
+        measurements = List.copyOf(measurements);
+        firstMinutes = List.copyOf(firstMinutes);
+        commandLine = List.copyOf(commandLine);
     }
 
     public String text() {
@@ -80,7 +74,7 @@ public final class MarkdownReport {
     private String commands() {
         return table(
                 "| Command | Elapsed time (s) | CPU time (s) |",
-                commands.stream()
+                commandLine.stream()
                         .map(cost -> String.format(
                                 Locale.ROOT,
                                 "| `quorate %s` | %.2f | %.2f |%n",

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.report;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 
@@ -14,7 +13,7 @@ public record Summary(double median, double min, double max) {
                 numbers.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         int middle = sorted.length / 2;
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-        return new Summary(median, sorted[0], Arrays.stream(sorted).max().orElse(median));
+        return new Summary(median, sorted[0], sorted[sorted.length - 1]);
     }
 
     /** Formats the median. */

@@ -61,12 +61,6 @@ class LoadGeneratorTest {
     void aListenerCanStopALoadEarly() throws IOException {
         MeasurementListener atOnce = new MeasurementListener() {
             @Override
-            public void onStart() {}
-
-            @Override
-            public void onEnd() {}
-
-            @Override
             public boolean shouldStop() {
                 return true;
             }

@@ -1,15 +1,29 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.peers.Machine;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.command.Output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/** The {@code --data} option. */
-final class DataDirectoryOption {
+/** A subcommand that starts its own clusters in a temporary directory. */
+abstract class ClusterCommand implements Callable<Integer> {
+    @Mixin
+    Output output = new Output();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     @Option(
             names = "--data",
             paramLabel = "DIR",
@@ -17,8 +31,20 @@ final class DataDirectoryOption {
                     + " Default: the system's temporary directory.")
     private @Nullable Path parent;
 
+    Workspace workspace(int keys, int valueBytes) {
+        return new Workspace(createDirectory(), new Content(valueBytes), keys);
+    }
+
+    void progress(String line) {
+        output.event("progress", line);
+    }
+
+    ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
     /** Creates a temporary directory, and rejects tmpfs. */
-    Path make() {
+    private Path createDirectory() {
         Path within = parent;
         try {
             Path directory = within == null

@@ -1,0 +1,22 @@
+package io.quorate.benchmarks.peers;
+
+import io.quorate.benchmarks.load.LoadGenerator;
+import java.util.List;
+
+/** A running etcd or Redis cluster, which has only one access path. */
+record PeerStore(String version, List<ServerProcess> servers, LoadGenerator generator) implements Store {
+    @Override
+    public LoadGenerator generator(Subject subject) {
+        return generator;
+    }
+
+    @Override
+    public List<ProcessHandle> processes() {
+        return servers.stream().flatMap(server -> server.processes().stream()).toList();
+    }
+
+    @Override
+    public void close() {
+        servers.forEach(ServerProcess::close);
+    }
+}
