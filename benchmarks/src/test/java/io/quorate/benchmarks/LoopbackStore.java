@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An in-process store with a minimal Redis protocol and configurable faults. */
 public final class LoopbackStore implements AutoCloseable {
-    private static final String USUAL = "";
+    private static final String DEFAULT_OPTIONS = "";
 
     private final Map<String, String> values = new ConcurrentHashMap<>();
     private final Queue<Socket> connections = new ConcurrentLinkedQueue<>();
@@ -38,7 +38,7 @@ public final class LoopbackStore implements AutoCloseable {
 
     /** A store that keeps what it acknowledges. */
     public static LoopbackStore honest() throws IOException {
-        return new LoopbackStore(USUAL, Integer.MAX_VALUE);
+        return new LoopbackStore(DEFAULT_OPTIONS, Integer.MAX_VALUE);
     }
 
     /** A store that acknowledges but drops the writes to one key. */
@@ -48,7 +48,7 @@ public final class LoopbackStore implements AutoCloseable {
 
     /** A store that closes its connections after the given number of commands. */
     public static LoopbackStore endingAfter(int commands) throws IOException {
-        return new LoopbackStore(USUAL, commands);
+        return new LoopbackStore(DEFAULT_OPTIONS, commands);
     }
 
     public InetSocketAddress address() {

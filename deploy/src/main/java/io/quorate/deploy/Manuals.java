@@ -21,22 +21,22 @@ record Manuals(CommandLine quorate) {
         #compdef quorate
         local -A next=(
         %s)
-        local verb=quorate word
+        local subcommand=quorate word
         for word in ${words[2,CURRENT-1]}; do
-            word="$verb $word"
-            (( ${+next[$word]} )) && verb=$word
+            word="$subcommand $word"
+            (( ${+next[$word]} )) && subcommand=$word
         done
-        compadd -- ${=next[$verb]} || _files
+        compadd -- ${=next[$subcommand]} || _files
         """;
 
     @SuppressWarnings("InlineFormatString")
     private static final String FISH = """
         function __quorate_at
-            set -l verb quorate
+            set -l subcommand quorate
             for word in (commandline -opc)[2..]
-                contains -- "$verb $word" %s; and set verb "$verb $word"
+                contains -- "$subcommand $word" %s; and set subcommand "$subcommand $word"
             end
-            test "$verb" = "$argv"
+            test "$subcommand" = "$argv"
         end
         """;
 

@@ -15,23 +15,23 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Generates the SBOM of a packaged distribution and the license files of its components. */
-record Sbom(Path home, Path ofMaven) {
+record Sbom(Path home, Path mavenBom) {
     /** Contents by path. */
     Map<String, String> files() {
-        JsonNode sbom = new JsonMapper().readTree(ofMaven);
+        JsonNode sbom = new JsonMapper().readTree(mavenBom);
         Map<String, String> files = new TreeMap<>();
         Set<String> lines = new TreeSet<>();
-        for (JsonNode part : sbom.path("components")) {
+        for (JsonNode component : sbom.path("components")) {
             // Packaging strips native code from some jars, which invalidates Maven's hashes.
-            ((ObjectNode) part).remove(List.of("hashes", "scope"));
+            ((ObjectNode) component).remove(List.of("hashes", "scope"));
             List<String> names = new ArrayList<>();
-            for (JsonNode choice : part.path("licenses")) {
-                JsonNode licence = choice.path("license");
-                String name = licence.path("id")
-                        .asString(licence.path("name")
+            for (JsonNode choice : component.path("licenses")) {
+                JsonNode license = choice.path("license");
+                String name = license.path("id")
+                        .asString(license.path("name")
                                 .asString(choice.path("expression").asString("")));
                 names.add(name);
-                if (licence instanceof ObjectNode named && named.has("text")) {
+                if (license instanceof ObjectNode named && named.has("text")) {
                     byte[] text = Base64.getDecoder()
                             .decode(named.remove("text").path("content").asString());
                     files.put("licenses/" + name + ".txt", new String(text, StandardCharsets.UTF_8));
@@ -39,10 +39,12 @@ record Sbom(Path home, Path ofMaven) {
             }
             lines.add("%s %s: %s"
                     .formatted(
-                            part.path("name").asString(), part.path("version").asString(), String.join(", ", names)));
+                            component.path("name").asString(),
+                            component.path("version").asString(),
+                            String.join(", ", names)));
         }
         if (Files.isDirectory(home.resolve("runtime"))) {
-            String licence = "GPL-2.0-only WITH Classpath-exception-2.0";
+            String license = "GPL-2.0-only WITH Classpath-exception-2.0";
             sbom.withArrayProperty("components")
                     .addObject()
                     .put("type", "platform")
@@ -50,8 +52,8 @@ record Sbom(Path home, Path ofMaven) {
                     .put("version", Runtime.version().toString())
                     .putArray("licenses")
                     .addObject()
-                    .put("expression", licence);
-            lines.add("OpenJDK " + Runtime.version() + ": " + licence + ", see runtime/legal");
+                    .put("expression", license);
+            lines.add("OpenJDK " + Runtime.version() + ": " + license + ", see runtime/legal");
         }
         files.put(
                 "licenses/README",

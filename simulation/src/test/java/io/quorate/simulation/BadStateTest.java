@@ -177,13 +177,14 @@ class BadStateTest {
         PendingCall call = call(ReadRequest.local(KEY).atLeast(wanted), Revision.NONE, cluster.worker("w1"));
         ReadCalls reads = new ReadCalls(cluster);
 
-        reads.answered(call, new ReadOutcome.Missing(servedAt(wanted)));
+        reads.onResponse(call, new ReadOutcome.Missing(servedAt(wanted)));
 
         assertViolates(
-                Invariant.READ_SEES_ITS_MINIMUM, () -> reads.answered(call, new ReadOutcome.Missing(servedAt(before))));
+                Invariant.READ_SEES_ITS_MINIMUM,
+                () -> reads.onResponse(call, new ReadOutcome.Missing(servedAt(before))));
         assertViolates(
                 Invariant.READ_SEES_ITS_MINIMUM,
-                () -> reads.answered(call, new ReadOutcome.NotServed(Problem.BAD_REQUEST, "no such revision")));
+                () -> reads.onResponse(call, new ReadOutcome.NotServed(Problem.BAD_REQUEST, "no such revision")));
     }
 
     @Test

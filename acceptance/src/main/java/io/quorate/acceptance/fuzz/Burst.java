@@ -12,9 +12,9 @@ record Burst(long number, RequestKind kind, int target, int requests, byte[] byt
     /** How the connection is closed. */
     enum Ending {
         /** The last request has {@code Connection: close}. */
-        ASKED,
+        CONNECTION_CLOSE,
         /** The request boundaries are ambiguous, so the client closes after a short idle time. */
-        SILENCE,
+        IDLE_TIMEOUT,
         /** The client resets the connection without waiting for a response. */
         RESET
     }

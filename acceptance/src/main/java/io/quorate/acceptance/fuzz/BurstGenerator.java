@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
  *
  * @param targets the number of nodes
  */
-record BurstGenerator(long seed, RequestDictionary vocabulary, int targets) {
+record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
     private static final int MAX_REQUESTS = 16;
-    private static final String CLOSING = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    private static final String CLOSING_REQUEST = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     private static final List<RequestKind> KINDS = List.of(
             RequestKind.MIXED,
             RequestKind.MIXED,
@@ -28,23 +28,23 @@ record BurstGenerator(long seed, RequestDictionary vocabulary, int targets) {
             RequestKind.OVERSIZE);
 
     Burst burst(long number) {
-        RandomChoices dice = new RandomChoices(new SplittableRandom(mixed(seed, number)));
-        RequestKind kind = dice.any(KINDS);
-        int target = dice.below(targets);
-        int requests = 1 + dice.below(kind == RequestKind.OVERSIZE ? 2 : MAX_REQUESTS);
+        RandomChoices random = new RandomChoices(new SplittableRandom(mixed(seed, number)));
+        RequestKind kind = random.any(KINDS);
+        int target = random.below(targets);
+        int requests = 1 + random.below(kind == RequestKind.OVERSIZE ? 2 : MAX_REQUESTS);
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < requests; i++) {
-            text.append(request(kind, dice));
+            text.append(request(kind, random));
         }
         Ending ending = switch (kind) {
-            case MIXED, JSON, CODED -> Ending.ASKED;
-            case DAMAGED, CHUNKED, LENGTHS, OVERSIZE -> Ending.SILENCE;
+            case MIXED, JSON, CODED -> Ending.CONNECTION_CLOSE;
+            case DAMAGED, CHUNKED, LENGTHS, OVERSIZE -> Ending.IDLE_TIMEOUT;
             case CUT -> Ending.RESET;
         };
         switch (kind) {
-            case DAMAGED -> damage(text, dice);
-            case CUT -> text.setLength(1 + dice.below(text.length()));
-            default -> text.append(CLOSING);
+            case DAMAGED -> damage(text, random);
+            case CUT -> text.setLength(1 + random.below(text.length()));
+            default -> text.append(CLOSING_REQUEST);
         }
         return new Burst(number, kind, target, requests, RequestText.bytes(text), ending);
     }
@@ -57,36 +57,36 @@ record BurstGenerator(long seed, RequestDictionary vocabulary, int targets) {
         return bits ^ (bits >>> 33);
     }
 
-    private RequestText request(RequestKind kind, RandomChoices dice) {
+    private RequestText request(RequestKind kind, RandomChoices random) {
         return switch (kind) {
-            case MIXED, DAMAGED, CUT -> mixed(vocabulary.line(dice), dice);
+            case MIXED, DAMAGED, CUT -> mixed(dictionary.line(random), random);
             case CODED ->
                 mixed(
-                        dice.onceIn(4)
-                                ? dice.any(RequestDictionary.METHODS) + " " + dice.any(MalformedRequests.TARGETS)
-                                : MalformedRequests.coded(vocabulary.line(dice), dice),
-                        dice);
+                        random.oneIn(4)
+                                ? random.any(RequestDictionary.METHODS) + " " + random.any(MalformedRequests.TARGETS)
+                                : MalformedRequests.coded(dictionary.line(random), random),
+                        random);
             case JSON ->
-                new RequestText(vocabulary.line(dice))
+                new RequestText(dictionary.line(random))
                         .header("Content-Type: application/json")
-                        .body(JsonMutation.of(dice.any(vocabulary.bodies()), dice));
-            case CHUNKED -> MalformedRequests.chunked(vocabulary.line(dice), dice);
-            case LENGTHS -> MalformedRequests.lengths(vocabulary.line(dice), dice);
-            case OVERSIZE -> MalformedRequests.oversize(vocabulary.line(dice), dice);
+                        .body(JsonMutation.of(random.any(dictionary.bodies()), random));
+            case CHUNKED -> MalformedRequests.chunked(dictionary.line(random), random);
+            case LENGTHS -> MalformedRequests.lengths(dictionary.line(random), random);
+            case OVERSIZE -> MalformedRequests.oversize(dictionary.line(random), random);
         };
     }
 
-    private static RequestText mixed(String line, RandomChoices dice) {
-        RequestText request = new RequestText(line).headers(dice);
-        return dice.onceIn(3) ? request : request.body(dice.any(RequestDictionary.BODIES));
+    private static RequestText mixed(String line, RandomChoices random) {
+        RequestText request = new RequestText(line).headers(random);
+        return random.oneIn(3) ? request : request.body(random.any(RequestDictionary.BODIES));
     }
 
-    private static void damage(StringBuilder text, RandomChoices dice) {
-        for (int mutations = 1 + dice.below(6); mutations > 0; mutations--) {
-            int at = dice.below(text.length());
-            switch (dice.below(4)) {
-                case 0 -> text.setCharAt(at, dice.anyByte());
-                case 1 -> text.insert(at, dice.anyByte());
+    private static void damage(StringBuilder text, RandomChoices random) {
+        for (int mutations = 1 + random.below(6); mutations > 0; mutations--) {
+            int at = random.below(text.length());
+            switch (random.below(4)) {
+                case 0 -> text.setCharAt(at, random.anyByte());
+                case 1 -> text.insert(at, random.anyByte());
                 case 2 -> text.deleteCharAt(at).append(' ');
                 default -> text.setLength(Math.max(text.length() / 2, at) + 1 > text.length() ? text.length() : at + 1);
             }

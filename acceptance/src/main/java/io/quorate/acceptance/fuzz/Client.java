@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Sends well-formed requests to the nodes of a cluster on loopback. */
 final class Client implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final HttpClient http =
@@ -36,15 +36,15 @@ final class Client implements AutoCloseable {
 
     Reply send(int port, String method, String target, String json) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))
-                .timeout(LIMIT)
+                .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(json))
                 .build();
         try {
             HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
             return new Reply(response.statusCode(), response.body());
-        } catch (IOException unanswered) {
-            return new Reply(0, unanswered.toString());
+        } catch (IOException e) {
+            return new Reply(0, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Reply(0, "interrupted");

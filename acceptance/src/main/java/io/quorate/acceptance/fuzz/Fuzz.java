@@ -16,17 +16,17 @@ final class Fuzz {
     private final long seed;
     private final int connections;
     private final Consumer<String> events;
-    private final FuzzStatistics tally;
+    private final FuzzStatistics statistics;
 
     /**
      * @param connections the number of concurrent connections
      * @param events receives progress messages
      */
-    Fuzz(FuzzedCluster cluster, long seed, int connections, FuzzStatistics tally, Consumer<String> events) {
+    Fuzz(FuzzedCluster cluster, long seed, int connections, FuzzStatistics statistics, Consumer<String> events) {
         this.cluster = cluster;
         this.seed = seed;
         this.connections = connections;
-        this.tally = tally;
+        this.statistics = statistics;
         this.events = events;
     }
 
@@ -37,10 +37,10 @@ final class Fuzz {
      */
     FuzzReport run(long first, long requests) {
         List<Integer> ports = cluster.ports();
-        long begunNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (Client client = new Client()) {
             CanaryKeys canaries =
-                    new CanaryKeys(client, ports.getFirst(), ports.subList(1, ports.size()), tally::violation);
+                    new CanaryKeys(client, ports.getFirst(), ports.subList(1, ports.size()), statistics::violation);
             canaries.resetAndAwaitHealthy();
             canaries.write("before");
             sendAll(generator(client, ports), ports, new AtomicLong(first), requests);
@@ -49,14 +49,14 @@ final class Fuzz {
             canaries.write("after");
             canaries.check("after");
         }
-        return tally.report(seed, (System.nanoTime() - begunNanos) / 1e9);
+        return statistics.report(seed, (System.nanoTime() - startNanos) / 1e9);
     }
 
     private BurstGenerator generator(Client client, List<Integer> ports) {
-        RequestDictionary vocabulary = RequestDictionary.of(ports.subList(0, 2).stream()
+        RequestDictionary dictionary = RequestDictionary.of(ports.subList(0, 2).stream()
                 .map(port -> client.get(port, "/openapi.json").json())
                 .toList());
-        return new BurstGenerator(seed, vocabulary, ports.size());
+        return new BurstGenerator(seed, dictionary, ports.size());
     }
 
     private void sendAll(BurstGenerator generator, List<Integer> ports, AtomicLong next, long requests) {
@@ -64,11 +64,11 @@ final class Fuzz {
         try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, connections)
                     .forEach(sender -> senders.execute(() -> {
-                        while (tally.sent() < requests) {
+                        while (statistics.sent() < requests) {
                             Burst burst = generator.burst(next.getAndIncrement());
                             send(burst, ports.get(burst.target()));
                             long threshold = nextProgress.get();
-                            if (tally.sent() >= threshold
+                            if (statistics.sent() >= threshold
                                     && nextProgress.compareAndSet(threshold, threshold + PROGRESS)) {
                                 events.accept(threshold + " requests sent");
                             }
@@ -80,11 +80,11 @@ final class Fuzz {
     private void send(Burst burst, int port) {
         try {
             Received received = FuzzConnection.send(burst, port);
-            tally.add(burst, received, ResponseRules.violations(burst, received));
+            statistics.add(burst, received, ResponseRules.violations(burst, received));
         } catch (IOException refused) {
-            tally.violation("cannot connect for burst " + burst.number() + ": " + refused);
-        } catch (RuntimeException mistake) {
-            tally.violation("cannot validate burst " + burst.number() + ": " + mistake);
+            statistics.violation("cannot connect for burst " + burst.number() + ": " + refused);
+        } catch (RuntimeException bug) {
+            statistics.violation("cannot validate burst " + burst.number() + ": " + bug);
         }
     }
 }

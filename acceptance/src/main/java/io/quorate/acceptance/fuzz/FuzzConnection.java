@@ -10,12 +10,12 @@ import java.net.SocketTimeoutException;
 /** Sends each burst over a new connection. */
 final class FuzzConnection {
     /** A replica comparison ({@code /pull}) that is superseded by another responds only after 20 s. */
-    private static final int ANSWER_MILLIS = 30_000;
+    private static final int RESPONSE_TIMEOUT_MILLIS = 30_000;
 
-    private static final int SILENCE_MILLIS = 40;
+    private static final int IDLE_TIMEOUT_MILLIS = 40;
 
     /** An unbounded watch is abandoned after this time. */
-    private static final long WATCHED_NANOS = 2_000_000_000L;
+    private static final long MAX_WATCH_NANOS = 2_000_000_000L;
 
     private static final int BUFFER_BYTES = 16_384;
 
@@ -58,12 +58,13 @@ final class FuzzConnection {
         byte[] buffer = new byte[BUFFER_BYTES];
         long startedNanos = System.nanoTime();
         try {
-            socket.setSoTimeout(burst.ending() == Burst.Ending.ASKED ? ANSWER_MILLIS : SILENCE_MILLIS);
+            socket.setSoTimeout(
+                    burst.ending() == Burst.Ending.CONNECTION_CLOSE ? RESPONSE_TIMEOUT_MILLIS : IDLE_TIMEOUT_MILLIS);
             InputStream in = socket.getInputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 received.write(buffer, 0, read);
-                boolean isLong = System.nanoTime() - startedNanos > WATCHED_NANOS;
-                if (isLong && RawResponse.parse(received.toByteArray()).continues()) {
+                boolean isLong = System.nanoTime() - startedNanos > MAX_WATCH_NANOS;
+                if (isLong && RawResponse.parse(received.toByteArray()).isOpenWatch()) {
                     return false;
                 }
             }

@@ -74,19 +74,19 @@ public final class FuzzMain implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
 
-    private final boolean alone;
+    private final boolean ownsJvm;
 
-    /** @param alone whether this run owns the JVM and may redirect its log to the cluster directory */
-    FuzzMain(boolean alone) {
-        this.alone = alone;
+    /** @param ownsJvm whether this run owns the JVM and may redirect its log to the cluster directory */
+    FuzzMain(boolean ownsJvm) {
+        this.ownsJvm = ownsJvm;
     }
 
     public static void main(String[] arguments) {
         System.exit(commandLine(true).execute(arguments));
     }
 
-    static CommandLine commandLine(boolean alone) {
-        return CommandLines.of(new FuzzMain(alone));
+    static CommandLine commandLine(boolean ownsJvm) {
+        return CommandLines.of(new FuzzMain(ownsJvm));
     }
 
     @Override
@@ -96,21 +96,21 @@ public final class FuzzMain implements Callable<Integer> {
                     spec.commandLine(), "--requests must be at least 1, and --connections between 1 and 1000.");
         }
         Path directory = data.toAbsolutePath().normalize();
-        if (alone) {
+        if (ownsJvm) {
             LogSetup.selectWithFile("text", "warn", directory.resolve("log.txt"));
         }
-        Long wanted = seed;
-        FuzzReport report = run(directory, wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted);
+        Long givenSeed = seed;
+        FuzzReport report = run(directory, givenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : givenSeed);
         output.print(report.text(), report);
         return report.isClean() ? 0 : VIOLATION;
     }
 
-    private FuzzReport run(Path directory, long chosen) {
-        FuzzStatistics tally = new FuzzStatistics();
-        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, tally::violation)) {
+    private FuzzReport run(Path directory, long runSeed) {
+        FuzzStatistics statistics = new FuzzStatistics();
+        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, statistics::violation)) {
             Long only = burst;
-            Fuzz fuzz = new Fuzz(cluster, chosen, only == null ? connections : 1, tally, this::event);
-            event("seed " + chosen + ", the cluster is ready");
+            Fuzz fuzz = new Fuzz(cluster, runSeed, only == null ? connections : 1, statistics, this::event);
+            event("seed " + runSeed + ", the cluster is ready");
             return only == null ? fuzz.run(0, requests) : fuzz.run(only, 1);
         }
     }

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /** Counts requests, responses and violations. Thread-safe. */
 final class FuzzStatistics {
-    private static final int SHOWN = 20;
-    private static final int SHOWN_CHARS = 4_000;
+    private static final int MAX_SHOWN = 20;
+    private static final int MAX_SHOWN_CHARS = 4_000;
 
     private final Map<String, Long> requests = new TreeMap<>();
     private final Map<Integer, Long> answers = new TreeMap<>();
@@ -18,22 +18,22 @@ final class FuzzStatistics {
     private long connections;
     private long violationCount;
 
-    /** @param complaints the violations in the received bytes */
-    synchronized void add(Burst burst, Received received, List<String> complaints) {
+    /** @param problems the violations in the received bytes */
+    synchronized void add(Burst burst, Received received, List<String> problems) {
         connections++;
         sent += burst.requests();
-        requests.merge(burst.kind().written(), (long) burst.requests(), Long::sum);
+        requests.merge(burst.kind().cliName(), (long) burst.requests(), Long::sum);
         RawResponse.parse(received.bytes())
-                .answers()
+                .responses()
                 .forEach(response -> answers.merge(response.status(), 1L, Long::sum));
-        complaints.forEach(complaint -> violation("burst " + burst.number() + ", " + complaint + "\nto "
+        problems.forEach(problem -> violation("burst " + burst.number() + ", " + problem + "\nto "
                 + new String(burst.bytes(), StandardCharsets.ISO_8859_1)));
     }
 
     synchronized void violation(String what) {
         violationCount++;
-        if (violations.size() < SHOWN) {
-            violations.add(what.length() <= SHOWN_CHARS ? what : what.substring(0, SHOWN_CHARS) + "…");
+        if (violations.size() < MAX_SHOWN) {
+            violations.add(what.length() <= MAX_SHOWN_CHARS ? what : what.substring(0, MAX_SHOWN_CHARS) + "…");
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** A controller and four workers in this process. */
 final class FuzzedCluster implements AutoCloseable {
     static final int WORKERS = 4;
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningCluster cluster;
     private final int port;
@@ -32,21 +32,22 @@ final class FuzzedCluster implements AutoCloseable {
      *
      * @param directory emptied first if it contains an earlier cluster
      * @param port the controller's port; the workers use the following ports
-     * @param ended called when a node exits unexpectedly
+     * @param onUnexpectedExit called when a node exits unexpectedly
      * @throws IllegalStateException if the cluster cannot start
      */
-    FuzzedCluster(Path directory, int port, Consumer<String> ended) {
+    FuzzedCluster(Path directory, int port, Consumer<String> onUnexpectedExit) {
         this.port = port;
         try {
             if (Files.exists(directory.resolve("cluster.json"))) {
                 RunCleanup.deleteAllIn(directory);
             }
-            cluster = RunningCluster.prepare(new ClusterDirectory(directory), request(port), false, events(ended));
+            cluster = RunningCluster.prepare(
+                    new ClusterDirectory(directory), request(port), false, events(onUnexpectedExit));
             cluster.start();
         } catch (IOException | CommandFailedException | InvalidSettingsException refused) {
             throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
         }
-        List<String> missing = cluster.awaitReady(READY_LIMIT);
+        List<String> missing = cluster.awaitReady(READY_TIMEOUT);
         if (!missing.isEmpty()) {
             close();
             throw new IllegalStateException("The cluster is not ready: " + String.join("; ", missing));
@@ -58,11 +59,11 @@ final class FuzzedCluster implements AutoCloseable {
         return new ClusterRequest(Optional.of(1), Optional.of(WORKERS), Optional.of(port), settings);
     }
 
-    private static RunningCluster.Events events(Consumer<String> ended) {
+    private static RunningCluster.Events events(Consumer<String> onUnexpectedExit) {
         return new RunningCluster.Events() {
             @Override
             public void nodeExited(String id, String line) {
-                ended.accept(id + " exited unexpectedly: " + line);
+                onUnexpectedExit.accept(id + " exited unexpectedly: " + line);
             }
 
             @Override

@@ -18,7 +18,7 @@ final class JsonMutation {
     private static final String CLUSTER = "cluster";
 
     private static final String ANOTHER_CLUSTER = "11111111-1111-4111-8111-111111111111";
-    private static final String MARK = "\"replaced here\"";
+    private static final String PLACEHOLDER = "\"replaced here\"";
     private static final int DEEP = 600;
     /** None of these numbers is a valid value of a cluster setting. */
     private static final List<String> VALUES = List.of(
@@ -47,46 +47,48 @@ final class JsonMutation {
     private JsonMutation() {}
 
     /** Returns the document as text, with one to three mutations. */
-    static String of(JsonNode document, RandomChoices dice) {
+    static String of(JsonNode document, RandomChoices random) {
         JsonNode changed = document.deepCopy();
         if (changed instanceof ObjectNode object && object.has(CLUSTER)) {
             object.put(CLUSTER, ANOTHER_CLUSTER);
         }
         List<String> values = new ArrayList<>();
-        for (int i = 1 + dice.below(3); i > 0; i--) {
-            change(changed, dice, values);
+        for (int i = 1 + random.below(3); i > 0; i--) {
+            change(changed, random, values);
         }
         String text = changed.toString();
         for (String value : values) {
-            int mark = text.indexOf(MARK);
-            text = mark < 0 ? text : text.substring(0, mark) + value + text.substring(mark + MARK.length());
+            int placeholder = text.indexOf(PLACEHOLDER);
+            text = placeholder < 0
+                    ? text
+                    : text.substring(0, placeholder) + value + text.substring(placeholder + PLACEHOLDER.length());
         }
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    private static void change(JsonNode document, RandomChoices dice, List<String> values) {
+    private static void change(JsonNode document, RandomChoices random, List<String> values) {
         List<JsonNode> containers = new ArrayList<>();
         collect(document, containers);
         if (containers.isEmpty()) {
             return;
         }
-        JsonNode mark = MAPPER.readTree(MARK);
-        switch (dice.any(containers)) {
+        JsonNode placeholder = MAPPER.readTree(PLACEHOLDER);
+        switch (random.any(containers)) {
             case ObjectNode object -> {
                 List<String> names = object.propertyNames().stream()
                         .filter(name -> !name.equals(CLUSTER))
                         .toList();
-                String name = names.isEmpty() || dice.onceIn(6) ? "further" : dice.any(names);
-                if (dice.onceIn(4)) {
+                String name = names.isEmpty() || random.oneIn(6) ? "further" : random.any(names);
+                if (random.oneIn(4)) {
                     object.remove(name);
                 } else {
-                    object.set(name, mark);
-                    values.add(dice.any(VALUES));
+                    object.set(name, placeholder);
+                    values.add(random.any(VALUES));
                 }
             }
             case ArrayNode array -> {
-                array.add(mark);
-                values.add(dice.any(VALUES));
+                array.add(placeholder);
+                values.add(random.any(VALUES));
             }
             default -> throw new IllegalStateException("no container");
         }

@@ -98,44 +98,44 @@ final class MalformedRequests {
     private MalformedRequests() {}
 
     /** Returns the request line with unusual characters inserted into its target. */
-    static String coded(String line, RandomChoices dice) {
+    static String coded(String line, RandomChoices random) {
         StringBuilder coded = new StringBuilder(line);
         int target = line.indexOf(' ') + 1;
-        for (int i = 1 + dice.below(3); i > 0; i--) {
-            coded.insert(target + dice.below(coded.length() - target + 1), dice.any(CODES));
+        for (int i = 1 + random.below(3); i > 0; i--) {
+            coded.insert(target + random.below(coded.length() - target + 1), random.any(CODES));
         }
         return coded.toString();
     }
 
-    static RequestText chunked(String line, RandomChoices dice) {
+    static RequestText chunked(String line, RandomChoices random) {
         RequestText request = new RequestText(line)
-                .headers(dice)
-                .header(dice.onceIn(5) ? "Transfer-Encoding: gzip, chunked" : "Transfer-Encoding: chunked");
-        if (dice.onceIn(5)) {
-            request.header("Content-Length: " + dice.any(LENGTHS));
+                .headers(random)
+                .header(random.oneIn(5) ? "Transfer-Encoding: gzip, chunked" : "Transfer-Encoding: chunked");
+        if (random.oneIn(5)) {
+            request.header("Content-Length: " + random.any(LENGTHS));
         }
-        return request.bodyWithoutLength(dice.any(CHUNKS));
+        return request.bodyWithoutLength(random.any(CHUNKS));
     }
 
-    static RequestText lengths(String line, RandomChoices dice) {
-        RequestText request = new RequestText(line).headers(dice).header("Content-Length: " + dice.any(LENGTHS));
-        if (dice.onceIn(3)) {
-            request.header("Content-Length: " + dice.any(LENGTHS));
+    static RequestText lengths(String line, RandomChoices random) {
+        RequestText request = new RequestText(line).headers(random).header("Content-Length: " + random.any(LENGTHS));
+        if (random.oneIn(3)) {
+            request.header("Content-Length: " + random.any(LENGTHS));
         }
-        return request.bodyWithoutLength(dice.any(RequestDictionary.BODIES));
+        return request.bodyWithoutLength(random.any(RequestDictionary.BODIES));
     }
 
-    static RequestText oversize(String line, RandomChoices dice) {
-        return switch (dice.below(6)) {
+    static RequestText oversize(String line, RandomChoices random) {
+        return switch (random.below(6)) {
             case 0 -> new RequestText(line + "k".repeat(LINE_BYTES));
-            case 1 -> new RequestText("GET /kv/" + "k".repeat(4_090 + dice.below(10)));
+            case 1 -> new RequestText("GET /kv/" + "k".repeat(4_090 + random.below(10)));
             case 2 -> new RequestText(line).header("X-Long: " + "h".repeat(HEADER_BYTES));
             case 3 -> new RequestText(line).header("X: y\r\n".repeat(HEADER_BYTES / 4) + "X: y");
             case 4 -> new RequestText(line).header("h".repeat(HEADER_BYTES) + ": x");
             // Large bodies are rare because they are slow to send.
             default ->
-                dice.onceIn(10)
-                        ? new RequestText("PUT /kv/fuzz").body("v".repeat(BODY_BYTES + dice.below(2)))
+                random.oneIn(10)
+                        ? new RequestText("PUT /kv/fuzz").body("v".repeat(BODY_BYTES + random.below(2)))
                         : new RequestText("POST /admin/settings")
                                 .header("Content-Type: application/json")
                                 .body("{\"replicas\":" + " ".repeat(4_085) + "0}");

@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Random choices. */
-record RandomChoices(RandomGenerator random) {
+record RandomChoices(RandomGenerator generator) {
     <T> T any(List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
+        return choices.get(generator.nextInt(choices.size()));
     }
 
     /** Returns a number from 0 (inclusive) to {@code bound} (exclusive). */
     int below(int bound) {
-        return random.nextInt(bound);
+        return generator.nextInt(bound);
     }
 
     /** Returns true with probability {@code 1 / times}. */
-    boolean onceIn(int times) {
-        return random.nextInt(times) == 0;
+    boolean oneIn(int times) {
+        return generator.nextInt(times) == 0;
     }
 
     char anyByte() {
-        return (char) random.nextInt(256);
+        return (char) generator.nextInt(256);
     }
 }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 record RawResponse(int status, String head, Map<String, String> headers, String body) {
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([1-5]\\d\\d)( [^\r\n]*)?");
-    private static final String BEGINNING = "HTTP/1.";
+    private static final String VERSION_PREFIX = "HTTP/1.";
     /** A watch is the only response whose length is not known in advance. */
     private static final Pattern WATCH = Pattern.compile("text/event-stream|application/x-ndjson");
 
@@ -31,16 +31,16 @@ record RawResponse(int status, String head, Map<String, String> headers, String 
     /**
      * The parsed bytes of a connection.
      *
-     * @param answers the complete responses
+     * @param responses the complete responses
      * @param rest the remainder: empty, a truncated response, or garbage
      */
-    record Stream(List<RawResponse> answers, String rest) {
-        boolean isCutOff() {
-            return rest.isEmpty() || rest.startsWith(BEGINNING) || BEGINNING.startsWith(rest);
+    record Stream(List<RawResponse> responses, String rest) {
+        boolean isValidPrefix() {
+            return rest.isEmpty() || rest.startsWith(VERSION_PREFIX) || VERSION_PREFIX.startsWith(rest);
         }
 
         /** Whether the remainder is an open watch stream. */
-        boolean continues() {
+        boolean isOpenWatch() {
             return OPEN_WATCH.matcher(rest).lookingAt();
         }
     }
@@ -67,7 +67,8 @@ record RawResponse(int status, String head, Map<String, String> headers, String 
             }
             Map<String, String> headers = headers(lines);
             int length = isChunked(headers) ? chunkedLength(text, bodyAt) : length(headers);
-            boolean bodiless = !isChunked(headers) && (bodyAt == text.length() || text.startsWith(BEGINNING, bodyAt));
+            boolean bodiless =
+                    !isChunked(headers) && (bodyAt == text.length() || text.startsWith(VERSION_PREFIX, bodyAt));
             if (length < 0 || isWithoutLength(headers) || (!bodiless && bodyAt + length > text.length())) {
                 break;
             }

@@ -177,28 +177,28 @@ record RequestDictionary(List<Operation> operations, List<JsonNode> bodies) {
     }
 
     /** Returns the method and target of a random API request. */
-    String line(RandomChoices dice) {
-        Operation operation = operation(dice);
-        String method = dice.onceIn(5) ? dice.any(METHODS) : operation.method();
+    String line(RandomChoices random) {
+        Operation operation = operation(random);
+        String method = random.oneIn(5) ? random.any(METHODS) : operation.method();
         List<String> query = new ArrayList<>();
         for (String parameter : operation.parameters()) {
             String name = parameter.substring(0, parameter.indexOf('='));
             // A confirmed range delete would remove the canary keys.
-            boolean mayTakeAway = name.equals("confirm") && method.equals("DELETE");
+            boolean deletesKeys = name.equals("confirm") && method.equals("DELETE");
             // A watch without a duration never ends.
             if (name.equals(DURATION)) {
                 query.add(DURATION + "=1ms");
-            } else if (!mayTakeAway && !dice.onceIn(3)) {
-                query.add(dice.onceIn(2) ? parameter : name + "=" + dice.any(VALUES));
+            } else if (!deletesKeys && !random.oneIn(3)) {
+                query.add(random.oneIn(2) ? parameter : name + "=" + random.any(VALUES));
             }
         }
-        if (dice.onceIn(8)) {
-            query.add(dice.any(VALUES));
+        if (random.oneIn(8)) {
+            query.add(random.any(VALUES));
         }
         String path = operation
                 .path()
-                .replace("{key}", dice.any(KEYS))
-                .replace("{file}", dice.onceIn(3) ? "../app.js" : "app.js");
+                .replace("{key}", random.any(KEYS))
+                .replace("{file}", random.oneIn(3) ? "../app.js" : "app.js");
         return method + " " + path + (query.isEmpty() ? "" : "?" + String.join("&", query));
     }
 
@@ -206,13 +206,13 @@ record RequestDictionary(List<Operation> operations, List<JsonNode> bodies) {
      * Picks a single-key operation half of the time. {@code /pull} is expensive and does not vary, so it is picked
      * rarely.
      */
-    private Operation operation(RandomChoices dice) {
-        boolean aboutKey = dice.onceIn(2);
-        boolean pulls = dice.onceIn(50);
-        List<Operation> wanted = operations.stream()
-                .filter(operation -> aboutKey ? operation.path().contains("{key}") : pulls || !isPull(operation))
+    private Operation operation(RandomChoices random) {
+        boolean singleKey = random.oneIn(2);
+        boolean pulls = random.oneIn(50);
+        List<Operation> candidates = operations.stream()
+                .filter(operation -> singleKey ? operation.path().contains("{key}") : pulls || !isPull(operation))
                 .toList();
-        return dice.any(wanted.isEmpty() ? operations : wanted);
+        return random.any(candidates.isEmpty() ? operations : candidates);
     }
 
     private static boolean isPull(Operation operation) {

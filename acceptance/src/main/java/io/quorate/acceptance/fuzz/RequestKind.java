@@ -21,7 +21,7 @@ enum RequestKind {
     /** Request lines, headers and bodies that exceed the limits. */
     OVERSIZE;
 
-    String written() {
+    String cliName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -18,9 +18,9 @@ final class RequestText {
     }
 
     /** Adds up to three random headers. */
-    RequestText headers(RandomChoices dice) {
-        for (int i = dice.below(4); i > 0; i--) {
-            header(dice.any(RequestDictionary.HEADERS));
+    RequestText headers(RandomChoices random) {
+        for (int i = random.below(4); i > 0; i--) {
+            header(random.any(RequestDictionary.HEADERS));
         }
         return this;
     }

@@ -70,32 +70,33 @@ final class ResponseRules {
     static List<String> violations(Burst burst, Received received) {
         RawResponse.Stream stream = RawResponse.parse(received.bytes());
         List<String> violations = new ArrayList<>();
-        stream.answers()
+        stream.responses()
                 .forEach(response -> violations(response)
-                        .forEach(wrong -> violations.add(wrong + ": " + response.head() + "\n" + response.body())));
-        if (!stream.isCutOff()) {
+                        .forEach(violation ->
+                                violations.add(violation + ": " + response.head() + "\n" + response.body())));
+        if (!stream.isValidPrefix()) {
             violations.add("received bytes that are not an HTTP response: " + stream.rest());
         }
-        if (burst.ending() == Burst.Ending.ASKED) {
+        if (burst.ending() == Burst.Ending.CONNECTION_CLOSE) {
             checkResponseCount(burst, received, stream).ifPresent(violations::add);
         }
         return violations;
     }
 
     private static Optional<String> checkResponseCount(Burst burst, Received received, RawResponse.Stream stream) {
-        if (stream.continues()) {
+        if (stream.isOpenWatch()) {
             return Optional.empty();
         }
         if (!received.closed()) {
             return Optional.of("the server neither responded nor closed the connection");
         }
-        long finals = stream.answers().stream()
+        long finalResponses = stream.responses().stream()
                 .filter(response -> response.status() >= 200)
                 .count();
         boolean closedEarly =
-                !stream.answers().isEmpty() && stream.answers().getLast().closes();
-        return finals == burst.requests() + 1 || closedEarly
+                !stream.responses().isEmpty() && stream.responses().getLast().closes();
+        return finalResponses == burst.requests() + 1 || closedEarly
                 ? Optional.empty()
-                : Optional.of(burst.requests() + 1 + " requests received " + finals + " responses");
+                : Optional.of(burst.requests() + 1 + " requests received " + finalResponses + " responses");
     }
 }

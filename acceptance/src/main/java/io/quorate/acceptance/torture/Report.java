@@ -49,13 +49,13 @@ record Report(
                         FaultReport::kind,
                         TreeMap::new,
                         Collectors.flatMapping(
-                                strike -> strike.unavailableMillis().values().stream(), Collectors.toList())));
+                                fault -> fault.unavailableMillis().values().stream(), Collectors.toList())));
         Map<String, Percentiles> percentiles = new TreeMap<>();
         samples.forEach((kind, millis) -> percentiles.put(kind, Percentiles.of(millis)));
         return percentiles;
     }
 
-    private Map<String, Long> strikesByKind() {
+    private Map<String, Long> countsByType() {
         return strikes.stream().collect(Collectors.groupingBy(FaultReport::kind, TreeMap::new, Collectors.counting()));
     }
 
@@ -68,11 +68,11 @@ record Report(
         json.put("network", network);
         json.put("longestPauseMillis", longestPauseMillis);
         json.put("operations", operations);
-        json.put("faults", strikesByKind());
+        json.put("faults", countsByType());
         json.put("unavailability", unavailability());
         json.put("strikes", strikes);
         json.put("notMade", notMade);
-        backup.ifPresent(made -> json.put("backup", made));
+        backup.ifPresent(each -> json.put("backup", each));
         json.put("linearizability", verdict);
         json.put("violations", violations);
         json.put("data", data);
@@ -83,14 +83,14 @@ record Report(
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("seed " + seed + ", network: " + network);
-        operations.forEach((call, endings) -> lines.add("%-10s %s".formatted(call, counts(endings))));
+        operations.forEach((call, outcomes) -> lines.add("%-10s %s".formatted(call, counts(outcomes))));
         lines.addAll(unavailabilityLines());
         notMade.forEach((kind, why) -> lines.add("skipped fault " + kind + ": " + why));
         if (longestPauseMillis > NOTABLE_PAUSE_MILLIS) {
             lines.add(
                     "the machine stalled for up to " + longestPauseMillis + " ms: it has too little CPU for this test");
         }
-        backup.ifPresent(made -> lines.addAll(made.lines()));
+        backup.ifPresent(each -> lines.addAll(each.lines()));
         lines.add("history: " + verdict.summary());
         violations.forEach(violation -> lines.add("VIOLATION: " + violation));
         lines.add(isClean() ? "No violations found." : "Violations: " + violations.size() + ".");
@@ -101,16 +101,16 @@ record Report(
         return String.join(System.lineSeparator(), lines);
     }
 
-    private static String counts(Map<String, Long> endings) {
-        return endings.entrySet().stream()
-                .map(ending -> ending.getValue() + " " + ending.getKey())
+    private static String counts(Map<String, Long> outcomes) {
+        return outcomes.entrySet().stream()
+                .map(outcome -> outcome.getValue() + " " + outcome.getKey())
                 .collect(Collectors.joining(", "));
     }
 
     private List<String> unavailabilityLines() {
         List<String> lines = new ArrayList<>();
         lines.add("%-18s %6s %9s %9s %9s %9s".formatted("fault", "times", "samples", "p50 ms", "p99 ms", "max ms"));
-        Map<String, Long> times = strikesByKind();
+        Map<String, Long> times = countsByType();
         unavailability()
                 .forEach((kind, percentiles) -> lines.add("%-18s %6d %9d %9d %9d %9d"
                         .formatted(

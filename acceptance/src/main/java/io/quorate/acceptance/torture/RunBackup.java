@@ -42,7 +42,7 @@ final class RunBackup {
     private final RunPlan plan;
     private final String target;
     private final ControllerView view;
-    private final Violations findings;
+    private final Violations violations;
     private final Queue<Long> lagsMillis = new ConcurrentLinkedQueue<>();
 
     /**
@@ -55,21 +55,22 @@ final class RunBackup {
     private final long afterOriginNanos = System.nanoTime();
 
     private volatile Instant newest = Instant.EPOCH;
-    private volatile boolean over;
+    private volatile boolean stopped;
     private long fromMillis;
     private long toMillis;
 
-    RunBackup(RunPlan plan, ControllerView view, Violations findings) {
+    RunBackup(RunPlan plan, ControllerView view, Violations violations) {
         this.plan = plan;
         this.target = plan.backupTarget().toString();
         this.view = view;
-        this.findings = findings;
+        this.violations = violations;
     }
 
     /** Starts the backup and waits for its first restore point. */
     void start() {
-        Map<String, Object> wanted = Map.of("target", target, "everySeconds", FULL_BACKUP_SECONDS);
-        if (!ControllerView.await(FaultScheduler.HEALTHY_LIMIT, () -> view.startBackup(wanted)) || !reachesNow()) {
+        Map<String, Object> request = Map.of("target", target, "everySeconds", FULL_BACKUP_SECONDS);
+        if (!ControllerView.await(FaultScheduler.HEALTHY_TIMEOUT, () -> view.startBackup(request))
+                || !awaitCurrentRestorePoint()) {
             throw new IllegalStateException("The backup did not start. See the logs in " + plan.directory() + ".");
         }
         fromMillis = System.currentTimeMillis();
@@ -80,7 +81,7 @@ final class RunBackup {
 
     private void repeat(Runnable step) {
         Thread.ofVirtual().start(() -> {
-            while (Pause.millis(SAMPLE_MILLIS) && !over) {
+            while (Pause.millis(SAMPLE_MILLIS) && !stopped) {
                 step.run();
             }
         });
@@ -91,33 +92,33 @@ final class RunBackup {
         return newest;
     }
 
-    private boolean reachesNow() {
+    private boolean awaitCurrentRestorePoint() {
         Instant now = Instant.now();
         return ControllerView.await(
-                FaultScheduler.HEALTHY_LIMIT, () -> pollNewest().isAfter(now));
+                FaultScheduler.HEALTHY_TIMEOUT, () -> pollNewest().isAfter(now));
     }
 
     /** Waits until the backup covers all writes. Call it after the clients have stopped. */
     void catchUp() {
-        over = true;
+        stopped = true;
         toMillis = System.currentTimeMillis();
-        if (!reachesNow()) {
-            findings.violation(
+        if (!awaitCurrentRestorePoint()) {
+            violations.violation(
                     "the backup did not catch up after the last fault: its newest restore point is " + newest);
         }
     }
 
     /** Restores random restore points, each into a new cluster, and adds the restored keys to the history as reads. */
-    BackupReport restore(HistoryRecorder journal, List<String> keys, Consumer<String> events) {
+    BackupReport restore(HistoryRecorder recorder, List<String> keys, Consumer<String> events) {
         LogSetup.select("text", "error");
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
         RestorePoints points = new RestorePoints(catalog);
-        catalog.lost().forEach(findings::violation);
+        catalog.lost().forEach(violations::violation);
         List<RestorePoints.Span> spans = points.spans();
         List<Instant> times = restorableTimes(spans);
         long percent = Math.min(100, 100L * times.size() * SAMPLE_MILLIS / Math.max(1, toMillis - fromMillis));
         if (percent < MIN_RESTORABLE_PERCENT) {
-            findings.violation("only " + percent + "% of the run's time can be restored");
+            violations.violation("only " + percent + "% of the run's time can be restored");
         }
         Collections.shuffle(times, new SplittableRandom(plan.seed()));
         List<RestorePoints.Restorable> chosen = times.stream()
@@ -131,10 +132,10 @@ final class RunBackup {
             try {
                 RestoredState state = restore(point);
                 events.accept(state.name() + ": " + state.keys().size() + " keys");
-                checked += journal.restored(state, keys);
+                checked += recorder.restored(state, keys);
                 restored.add(point.time().toString());
             } catch (CommandFailedException | InvalidSettingsException e) {
-                findings.violation(point.time() + " cannot be restored: " + e.getMessage());
+                violations.violation(point.time() + " cannot be restored: " + e.getMessage());
             }
         }
         return new BackupReport(Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked);

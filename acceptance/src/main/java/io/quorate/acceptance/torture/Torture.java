@@ -35,30 +35,30 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** One torture run: starts a cluster, injects faults under client load, heals the cluster and verifies the history. */
 final class Torture {
-    private static final Duration START_LIMIT = Duration.ofSeconds(90);
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final RunPlan plan;
     private final Consumer<String> events;
-    private final Violations findings;
+    private final Violations violations;
 
     /** @param events receives one line per event */
     Torture(RunPlan plan, Consumer<String> events) {
         this.plan = plan;
         this.events = events;
-        this.findings = new Violations(events);
+        this.violations = new Violations(events);
     }
 
     /** Runs the test. Everything it creates outside its directory is removed on return, or when the JVM exits. */
     Report run() {
         RunCleanup.remove(plan.directory());
-        TortureEnvironment stage = new TortureEnvironment(plan, findings::violation);
-        Thread atExit = new Thread(stage::close, "end-of-torture");
+        TortureEnvironment environment = new TortureEnvironment(plan, violations::violation);
+        Thread atExit = new Thread(environment::close, "end-of-torture");
         Runtime.getRuntime().addShutdownHook(atExit);
         Report report;
-        try (stage) {
-            report = run(stage);
+        try (environment) {
+            report = run(environment);
         }
         Runtime.getRuntime().removeShutdownHook(atExit);
         RunCleanup.markFinished(plan.directory());
@@ -66,50 +66,51 @@ final class Torture {
         return report;
     }
 
-    private Report run(TortureEnvironment stage) {
-        TorturedCluster cluster = stage.cluster();
+    private Report run(TortureEnvironment environment) {
+        TorturedCluster cluster = environment.cluster();
         Availability availability = new Availability(RunPlan.PARTITIONS);
-        HistoryRecorder journal = new HistoryRecorder(plan.history());
-        StallDetector machine = StallDetector.start();
+        HistoryRecorder recorder = new HistoryRecorder(plan.history());
+        StallDetector stalls = StallDetector.start();
         FaultScheduler scheduler;
         Optional<BackupReport> restores;
-        HttpClient.Builder plain =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
+        HttpClient.Builder unauthenticated =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         HttpClient.Builder http =
-                cluster.secure().map(run -> run.authenticated(plain)).orElse(plain);
+                cluster.secure().map(run -> run.authenticated(unauthenticated)).orElse(unauthenticated);
         try (HttpClient adminHttp = http.build();
                 HttpClient clientHttp = http.build();
-                machine;
-                journal) {
+                stalls;
+                recorder) {
             ControllerView view = new ControllerView(cluster, adminHttp);
             KvClient kv = new KvClient(cluster::address, clientHttp);
             events.accept("starting " + cluster.nodes().size() + " processes, seed " + plan.seed());
             cluster.startAll();
             awaitStart(view);
             Optional<RunBackup> backup =
-                    plan.restores() > 0 ? Optional.of(new RunBackup(plan, view, findings)) : Optional.empty();
+                    plan.restores() > 0 ? Optional.of(new RunBackup(plan, view, violations)) : Optional.empty();
             backup.ifPresent(RunBackup::start);
-            ClientWorkload workload = new ClientWorkload(kv, journal, availability);
-            FaultInjector faults = new FaultInjector(cluster, view, stage.network(), stage.smallDisk(), findings);
-            scheduler =
-                    new FaultScheduler(faults, enabledFaults(stage), view, workload, availability, findings, events);
+            ClientWorkload workload = new ClientWorkload(kv, recorder, availability);
+            FaultInjector faults =
+                    new FaultInjector(cluster, view, environment.network(), environment.smallDisk(), violations);
+            scheduler = new FaultScheduler(
+                    faults, enabledFaults(environment), view, workload, availability, violations, events);
             try (workload) {
                 workload.start(plan.seed(), plan.clients());
-                Optional<Thread> moves = cluster.secure()
+                Optional<Thread> modeSwitcher = cluster.secure()
                         .map(run -> Thread.ofVirtual()
                                 .start(() -> run.switchModes(cluster, adminHttp, plan.faultDuration(), events)));
                 scheduler.run(plan.seed(), plan.faultDuration());
-                moves.ifPresent(Torture::join);
+                modeSwitcher.ifPresent(Torture::join);
             }
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
-            finish(stage, view, new FinalCheck(kv, journal, view, findings), workload.allKeys());
+            finish(environment, view, new FinalCheck(kv, recorder, view, violations), workload.allKeys());
             kv.unexpectedResponses()
-                    .forEach((response, times) -> findings.violation(times + " unexpected responses: " + response));
-            stage.close();
-            restores = backup.map(made -> made.restore(journal, workload.allKeys(), events));
+                    .forEach((response, times) -> violations.violation(times + " unexpected responses: " + response));
+            environment.close();
+            restores = backup.map(each -> each.restore(recorder, workload.allKeys(), events));
         }
-        return report(stage, journal, scheduler, machine, restores);
+        return report(environment, recorder, scheduler, stalls, restores);
     }
 
     private static void join(Thread thread) {
@@ -120,63 +121,63 @@ final class Torture {
         }
     }
 
-    private Set<FaultType> enabledFaults(TortureEnvironment stage) {
-        Set<FaultType> made = new TreeSet<>(plan.faults());
-        made.removeAll(stage.unsupportedFaults().keySet());
-        return made;
+    private Set<FaultType> enabledFaults(TortureEnvironment environment) {
+        Set<FaultType> enabled = new TreeSet<>(plan.faults());
+        enabled.removeAll(environment.unsupportedFaults().keySet());
+        return enabled;
     }
 
     private void awaitStart(ControllerView view) {
-        String missing = view.awaitHealthy(START_LIMIT);
-        if (!missing.isEmpty()) {
-            throw new IllegalStateException("The cluster is not ready after " + START_LIMIT.toSeconds() + " s ("
-                    + missing + "). See the logs in " + plan.directory() + ".");
+        String problem = view.awaitHealthy(START_TIMEOUT);
+        if (!problem.isEmpty()) {
+            throw new IllegalStateException("The cluster is not ready after " + START_TIMEOUT.toSeconds() + " s ("
+                    + problem + "). See the logs in " + plan.directory() + ".");
         }
     }
 
-    private void finish(TortureEnvironment stage, ControllerView view, FinalCheck check, List<String> keys) {
-        stage.heal();
-        String missing = view.awaitHealthy(FaultScheduler.HEALTHY_LIMIT);
-        if (!missing.isEmpty()) {
-            findings.violation("the cluster is not healthy " + FaultScheduler.HEALTHY_LIMIT.toSeconds()
-                    + " s after the last fault: " + missing);
+    private void finish(TortureEnvironment environment, ControllerView view, FinalCheck check, List<String> keys) {
+        environment.heal();
+        String problem = view.awaitHealthy(FaultScheduler.HEALTHY_TIMEOUT);
+        if (!problem.isEmpty()) {
+            violations.violation("the cluster is not healthy " + FaultScheduler.HEALTHY_TIMEOUT.toSeconds()
+                    + " s after the last fault: " + problem);
         }
         check.run(keys, plan.clients() + RunPlan.PARTITIONS);
     }
 
     private Report report(
-            TortureEnvironment stage,
-            HistoryRecorder journal,
+            TortureEnvironment environment,
+            HistoryRecorder recorder,
             FaultScheduler scheduler,
-            StallDetector machine,
+            StallDetector stalls,
             Optional<BackupReport> backup) {
         HistoryVerdict verdict = HistoryCheck.of(plan.history());
-        verdict.violations().forEach(findings::violation);
+        verdict.violations().forEach(violations::violation);
         return new Report(
                 plan.seed(),
                 command(),
-                stage.network().canCut() ? "network namespaces" : "loopback",
-                machine.longestPauseMillis(),
-                journal.tally(),
+                environment.network().canCut() ? "network namespaces" : "loopback",
+                stalls.longestPauseMillis(),
+                recorder.counts(),
                 scheduler.reports(),
-                notMade(stage),
+                skippedFaults(environment),
                 backup,
                 verdict,
-                findings.violations(),
+                violations.violations(),
                 plan.directory().toString(),
                 plan.history().toString());
     }
 
-    private static Map<String, String> notMade(TortureEnvironment stage) {
-        Map<String, String> words = new TreeMap<>();
-        stage.unsupportedFaults().forEach((kind, why) -> words.put(kind.written(), why));
-        return words;
+    private static Map<String, String> skippedFaults(TortureEnvironment environment) {
+        Map<String, String> reasons = new TreeMap<>();
+        environment.unsupportedFaults().forEach((kind, why) -> reasons.put(kind.cliName(), why));
+        return reasons;
     }
 
     private String command() {
         String all = Arrays.stream(FaultType.values())
                 .filter(plan.faults()::contains)
-                .map(FaultType::written)
+                .map(FaultType::cliName)
                 .collect(Collectors.joining(","));
         return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s%s"
                 .formatted(

@@ -148,15 +148,15 @@ public final class TortureMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--minutes must be between 0 and 1440, and --clients between 1 and 500.");
         }
-        if (restores < 0 || (restores == 0 && faults.contains(FaultType.TARGET_AWAY.written()))) {
+        if (restores < 0 || (restores == 0 && faults.contains(FaultType.TARGET_AWAY.cliName()))) {
             throw new ParameterException(
                     spec.commandLine(), "--backup must be positive, and the fault target-away requires it.");
         }
-        Long wanted = seed;
+        Long givenSeed = seed;
         Path file = history;
         Path directory = data.toAbsolutePath().normalize();
         return new RunPlan(
-                wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted,
+                givenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : givenSeed,
                 Duration.ofMillis((long) (minutes * 60_000)),
                 clients,
                 directory,
@@ -179,7 +179,7 @@ public final class TortureMain implements Callable<Integer> {
                                 spec.commandLine(),
                                 "Unknown fault '" + text + "'. Valid faults: "
                                         + Arrays.stream(FaultType.values())
-                                                .map(FaultType::written)
+                                                .map(FaultType::cliName)
                                                 .collect(Collectors.joining(", "))
                                         + ".")))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultType.class)));

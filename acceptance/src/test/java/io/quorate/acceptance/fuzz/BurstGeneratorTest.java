@@ -22,18 +22,18 @@ class BurstGeneratorTest {
                  {"example":{"worker":"w1","cluster":null,"sequence":1}}}}}}},
              "components":{"parameters":{"Confirm":{"name":"confirm","in":"query","example":"yes"}}}}""";
 
-    private final RequestDictionary vocabulary = RequestDictionary.of(List.of(document()));
-    private final BurstGenerator generator = new BurstGenerator(5, vocabulary, 3);
+    private final RequestDictionary dictionary = RequestDictionary.of(List.of(document()));
+    private final BurstGenerator generator = new BurstGenerator(5, dictionary, 3);
 
     @Test
     void burstsAreDeterminedBySeedAndNumber() {
-        BurstGenerator again = new BurstGenerator(5, vocabulary, 3);
+        BurstGenerator again = new BurstGenerator(5, dictionary, 3);
         for (long number = 0; number < 100; number++) {
             assertThat(text(again.burst(number))).isEqualTo(text(generator.burst(number)));
         }
         Set<String> texts = bursts().map(BurstGeneratorTest::text).collect(Collectors.toSet());
         assertThat(texts).hasSizeGreaterThan(1_500);
-        assertThat(text(new BurstGenerator(6, vocabulary, 3).burst(0))).isNotEqualTo(text(generator.burst(0)));
+        assertThat(text(new BurstGenerator(6, dictionary, 3).burst(0))).isNotEqualTo(text(generator.burst(0)));
     }
 
     @Test

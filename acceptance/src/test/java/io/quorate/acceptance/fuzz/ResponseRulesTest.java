@@ -66,7 +66,7 @@ class ResponseRulesTest {
             })
     void leakingInternalsIsAViolation(String text) {
         assertThat(violations(0, problem("400 Bad Request", PROBLEM.replace("No.", text))))
-                .anyMatch(complaint -> complaint.startsWith("the response leaks internals"));
+                .anyMatch(problem -> problem.startsWith("the response leaks internals"));
     }
 
     @ParameterizedTest
@@ -112,6 +112,6 @@ class ResponseRulesTest {
     }
 
     private static Burst burst(int requests) {
-        return new Burst(0, RequestKind.MIXED, 0, requests, new byte[0], Burst.Ending.ASKED);
+        return new Burst(0, RequestKind.MIXED, 0, requests, new byte[0], Burst.Ending.CONNECTION_CLOSE);
     }
 }

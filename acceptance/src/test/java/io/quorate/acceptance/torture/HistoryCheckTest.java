@@ -40,7 +40,7 @@ class HistoryCheckTest {
         both.addAll(history("key-2", "v0"));
         both.addAll(history("key-3", "v1"));
 
-        assertThat(HistoryCheck.of(written(both)).violations())
+        assertThat(HistoryCheck.of(cliName(both)).violations())
                 .satisfiesExactly(
                         first -> assertThat(first).contains("key-1"),
                         second -> assertThat(second).contains("key-2"));
@@ -50,10 +50,10 @@ class HistoryCheckTest {
         CommandLine torture = TortureMain.commandLine();
         StringWriter printed = new StringWriter();
         torture.setOut(new PrintWriter(printed));
-        return torture.execute("--check", written(history).toString());
+        return torture.execute("--check", cliName(history).toString());
     }
 
-    private Path written(List<Operation> history) throws IOException {
+    private Path cliName(List<Operation> history) throws IOException {
         return Files.write(
                 directory.resolve("history.jsonl"),
                 history.stream().map(HistoryCodec::line).toList());

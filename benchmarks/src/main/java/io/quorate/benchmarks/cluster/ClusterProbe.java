@@ -40,13 +40,13 @@ final class ClusterProbe implements AutoCloseable {
      * @param description completes "The cluster is not ..."
      * @throws IllegalStateException on timeout
      */
-    ClusterStatus await(String description, Duration limit, Predicate<ClusterStatus> condition) {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+    ClusterStatus await(String description, Duration timeout, Predicate<ClusterStatus> condition) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         ClusterStatus now = status();
         while (!condition.test(now)) {
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
                 throw new IllegalStateException("The cluster is not %s after %d s: %s."
-                        .formatted(description, limit.toSeconds(), now.summary()));
+                        .formatted(description, timeout.toSeconds(), now.summary()));
             }
             now = status();
         }

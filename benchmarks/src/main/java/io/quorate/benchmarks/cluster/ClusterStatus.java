@@ -26,10 +26,10 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
     /**
      * A worker.
      *
-     * @param starts the number of its startups
-     * @param holds the number of its replicas
+     * @param incarnation the number of its startups
+     * @param replicas the number of its replicas
      */
-    record Worker(String status, long starts, int holds) {}
+    record Worker(String status, long incarnation, int replicas) {}
 
     /** Whether at least this many workers are up and all partitions are healthy. */
     boolean isHealthy(int minWorkers) {

@@ -25,20 +25,20 @@ public final class FailoverBenchmark {
     /**
      * Starts a cluster and kills the leaders of {@code kills} partitions, one after another.
      *
-     * @param received receives each measurement
+     * @param onOutage receives each measurement
      * @throws LostWriteException if an acknowledged write is missing afterwards
      */
-    public static List<Outage> kill(Workspace workspace, int kills, Consumer<Outage> received) {
+    public static List<Outage> kill(Workspace workspace, int kills, Consumer<Outage> onOutage) {
         List<Outage> outages = new ArrayList<>();
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
-                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
             cluster.generator(Subject.QUORATE).fill();
-            LeaderKiller each = new LeaderKiller(cluster, view);
+            LeaderKiller killer = new LeaderKiller(cluster, probe);
             try (SteadyLoad load = new SteadyLoad(cluster, WRITES)) {
                 for (int i = 0; i < kills; i++) {
-                    Outage outage = each.killLeader(i * STEP);
-                    load.spread();
-                    received.accept(outage);
+                    Outage outage = killer.killLeader(i * STEP);
+                    load.rebalance();
+                    onOutage.accept(outage);
                     outages.add(outage);
                 }
             }
@@ -49,9 +49,9 @@ public final class FailoverBenchmark {
 
     /** Verifies the acknowledged writes. */
     static void check(LoadGenerator clients) {
-        ReadBackResult findings = clients.readBack();
-        if (findings.lost() > 0) {
-            throw new LostWriteException(findings.text());
+        ReadBackResult result = clients.readBack();
+        if (result.lost() > 0) {
+            throw new LostWriteException(result.text());
         }
     }
 }

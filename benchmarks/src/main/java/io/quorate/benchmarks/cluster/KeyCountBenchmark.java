@@ -36,18 +36,18 @@ public final class KeyCountBenchmark {
      */
     public static KeyCountResult measure(Workspace workspace, Consumer<String> events, String... flags) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES, flags);
-                ClusterProbe view = new ClusterProbe(cluster.controller())) {
-            long beginNanos = System.nanoTime();
+                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
+            long startNanos = System.nanoTime();
             cluster.generator(Subject.QUORATE).fill(FILL);
-            double fillSeconds = (System.nanoTime() - beginNanos) / 1e9;
+            double fillSeconds = (System.nanoTime() - startNanos) / 1e9;
             events.accept("%,d keys written in %.1f s".formatted(workspace.keys(), fillSeconds));
             LoadResult writes = load(cluster, WRITES, events);
             LoadResult reads = load(cluster, READS, events);
             ResourceUsage cost = new ResourceUsage(cluster.processes());
             long memoryBytes = cost.memoryBytes();
-            cost.awaitQuiet();
+            cost.awaitIdle();
             long diskBytes = diskBytes(cluster.data());
-            Outage outage = new LeaderKiller(cluster, view).killLeader(0);
+            Outage outage = new LeaderKiller(cluster, probe).killLeader(0);
             events.accept(outage.text());
             cluster.restart();
             double startSeconds = cluster.startTime().toMillis() / 1e3;

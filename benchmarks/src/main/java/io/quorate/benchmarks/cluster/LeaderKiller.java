@@ -11,19 +11,19 @@ import java.util.stream.IntStream;
 
 /** Kills and restarts partition leaders, one at a time. */
 final class LeaderKiller {
-    private static final Duration WRITABLE_LIMIT = Duration.ofSeconds(60);
+    private static final Duration WRITABLE_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration HEALTHY_TIMEOUT = Duration.ofMinutes(10);
 
     /** The probe must succeed once before the kill, so that its connection setup is not measured. */
-    private static final Duration PROBE_LIMIT = Duration.ofSeconds(30);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
 
     private final QuorateStore cluster;
-    private final ClusterProbe view;
+    private final ClusterProbe probe;
     private final ClusterDirectory directory;
 
-    LeaderKiller(QuorateStore cluster, ClusterProbe view) {
+    LeaderKiller(QuorateStore cluster, ClusterProbe probe) {
         this.cluster = cluster;
-        this.view = view;
+        this.probe = probe;
         this.directory = new ClusterDirectory(cluster.data());
     }
 
@@ -36,25 +36,28 @@ final class LeaderKiller {
         ClusterStatus before = awaitHealthy();
         int affected = partition % before.partitionCount();
         String victim = before.leader(affected).orElseThrow();
-        long starts = starts(before, victim);
+        long incarnation = incarnation(before, victim);
         Duration unwritable;
-        try (WriteProbe probe = new WriteProbe(others(victim), affected, before.partitionCount())) {
-            probe.acknowledgedAfter(System.nanoTime(), PROBE_LIMIT);
+        try (WriteProbe writes = new WriteProbe(others(victim), affected, before.partitionCount())) {
+            writes.acknowledgedAfter(System.nanoTime(), PROBE_TIMEOUT);
             kill(victim);
-            unwritable = probe.acknowledgedAfter(System.nanoTime(), WRITABLE_LIMIT);
+            unwritable = writes.acknowledgedAfter(System.nanoTime(), WRITABLE_TIMEOUT);
         }
         long startedNanos = System.nanoTime();
         start(victim);
-        view.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(cluster.workers()) && starts(now, victim) > starts);
+        probe.await(
+                "healthy",
+                HEALTHY_TIMEOUT,
+                now -> now.isHealthy(cluster.workers()) && incarnation(now, victim) > incarnation);
         return new Outage(affected, victim, unwritable.toNanos() / 1e6, (System.nanoTime() - startedNanos) / 1e6);
     }
 
     private ClusterStatus awaitHealthy() {
-        return view.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(cluster.workers()));
+        return probe.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(cluster.workers()));
     }
 
-    private static long starts(ClusterStatus standing, String worker) {
-        return standing.worker(worker).map(ClusterStatus.Worker::starts).orElse(0L);
+    private static long incarnation(ClusterStatus status, String worker) {
+        return status.worker(worker).map(ClusterStatus.Worker::incarnation).orElse(0L);
     }
 
     private List<String> others(String victim) {

@@ -22,7 +22,7 @@ public final class MaintenanceBenchmark {
     private static final Load WRITES = Load.parse("put:64");
     private static final Load FILL = Load.parse("put:64x16");
     private static final Duration BASELINE = Duration.ofSeconds(15);
-    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final double MIN_MEGABYTES_PER_SECOND = 50;
     private static final double MAX_SLOWDOWN = 1.5;
     private static final double MAX_RESTORE_SECONDS = 300;
@@ -30,7 +30,7 @@ public final class MaintenanceBenchmark {
     private final LoadGenerator clients;
     private final double perSecond;
     private final Consumer<String> events;
-    private final List<SummaryRow> goals = new ArrayList<>();
+    private final List<SummaryRow> summaryRows = new ArrayList<>();
 
     private MaintenanceBenchmark(LoadGenerator clients, double perSecond, Consumer<String> events) {
         this.clients = clients;
@@ -46,44 +46,44 @@ public final class MaintenanceBenchmark {
      */
     public static List<SummaryRow> measure(Workspace workspace, double perSecond, Consumer<String> events) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
-                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
             cluster.generator(Subject.QUORATE).fill();
-            ClusterStatus before = view.await("healthy", LIMIT, now -> now.isHealthy(WORKERS));
-            MaintenanceBenchmark upkeep =
+            ClusterStatus before = probe.await("healthy", TIMEOUT, now -> now.isHealthy(WORKERS));
+            MaintenanceBenchmark benchmark =
                     new MaintenanceBenchmark(cluster.throughFirst(WORKERS - 1), perSecond, events);
-            upkeep.measureTask(
+            benchmark.measureTask(
                     "backup",
                     RereplicationBenchmark.mebibytes(workspace),
-                    () -> cluster.run(LIMIT, "backup", "start", target(workspace)));
-            cluster.run(LIMIT, "backup", "stop");
-            upkeep.measureTask("drain", RereplicationBenchmark.copiedMebibytes(workspace, before, DRAINED), () -> {
-                cluster.run(LIMIT, "drain", DRAINED);
-                view.await(
+                    () -> cluster.run(TIMEOUT, "backup", "start", target(workspace)));
+            cluster.run(TIMEOUT, "backup", "stop");
+            benchmark.measureTask("drain", RereplicationBenchmark.copiedMebibytes(workspace, before, DRAINED), () -> {
+                cluster.run(TIMEOUT, "drain", DRAINED);
+                probe.await(
                         "drained",
-                        LIMIT,
-                        now -> now.worker(DRAINED).orElseThrow().holds() == 0);
+                        TIMEOUT,
+                        now -> now.worker(DRAINED).orElseThrow().replicas() == 0);
             });
-            FailoverBenchmark.check(upkeep.clients);
-            return upkeep.goals;
+            FailoverBenchmark.check(benchmark.clients);
+            return benchmark.summaryRows;
         }
     }
 
     /** Backs up the workspace's keys and measures their restore into a new cluster. */
     public static SummaryRow restore(Workspace workspace, Consumer<String> events) {
         events.accept("Backing up %,d keys…".formatted(workspace.keys()));
-        QuorateStore lost = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
-        try (lost) {
-            lost.generator(Subject.QUORATE).fill(FILL);
-            lost.run(LIMIT, "backup", "start", target(workspace));
-            lost.run(LIMIT, "backup", "stop");
+        QuorateStore source = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        try (source) {
+            source.generator(Subject.QUORATE).fill(FILL);
+            source.run(TIMEOUT, "backup", "start", target(workspace));
+            source.run(TIMEOUT, "backup", "stop");
         }
         events.accept("Restoring…");
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES)) {
-            long beginNanos = System.nanoTime();
-            cluster.run(LIMIT, "restore", target(workspace));
-            double seconds = (System.nanoTime() - beginNanos) / 1e9;
-            FailoverBenchmark.check(lost.through(cluster));
+            long startNanos = System.nanoTime();
+            cluster.run(TIMEOUT, "restore", target(workspace));
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
+            FailoverBenchmark.check(source.through(cluster));
             return SummaryRow.atMost(
                     "Restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s", MAX_RESTORE_SECONDS);
         }
@@ -95,19 +95,22 @@ public final class MaintenanceBenchmark {
 
     private void measureTask(String name, double mebibytes, Runnable work) {
         events.accept("Measuring writes before and during the " + name + "…");
-        LoadResult calm = clients.run(WRITES, new Timing(BASELINE, BASELINE, perSecond), MeasurementListener.NONE);
-        events.accept(calm.text());
-        TransferResult copying = TransferResult.measure(
-                mebibytes, calm, span -> clients.run(WRITES, new Timing(Duration.ZERO, LIMIT, perSecond), span), work);
-        events.accept(copying.meanwhile().text());
-        goals.add(SummaryRow.atLeast(
+        LoadResult baseline = clients.run(WRITES, new Timing(BASELINE, BASELINE, perSecond), MeasurementListener.NONE);
+        events.accept(baseline.text());
+        TransferResult transfer = TransferResult.measure(
+                mebibytes,
+                baseline,
+                listener -> clients.run(WRITES, new Timing(Duration.ZERO, TIMEOUT, perSecond), listener),
+                work);
+        events.accept(transfer.meanwhile().text());
+        summaryRows.add(SummaryRow.atLeast(
                 "Speed of the %s of %.0f MiB".formatted(name, mebibytes),
-                copying.megabytesPerSecond(),
+                transfer.megabytesPerSecond(),
                 "%.0f MB/s",
                 MIN_MEGABYTES_PER_SECOND));
-        goals.add(SummaryRow.atMost(
+        summaryRows.add(SummaryRow.atMost(
                 "p99 write latency during the " + name + ", relative to the baseline",
-                copying.slowdown(),
+                transfer.slowdown(),
                 "%.2f times",
                 MAX_SLOWDOWN));
     }

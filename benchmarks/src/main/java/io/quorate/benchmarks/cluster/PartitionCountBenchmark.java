@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 public record PartitionCountBenchmark(int partitions, double startSeconds, Idle idle) {
     private static final int WORKERS = 3;
-    private static final Duration QUIET = Duration.ofSeconds(30);
-    private static final Duration WATCHED = Duration.ofSeconds(30);
+    private static final Duration SETTLING = Duration.ofSeconds(30);
+    private static final Duration MEASURED = Duration.ofSeconds(30);
 
     private static final double MAX_START_SECONDS = 30;
     private static final double MAX_IDLE_PERCENT = 5;
@@ -33,7 +33,7 @@ public record PartitionCountBenchmark(int partitions, double startSeconds, Idle 
         String[] all = Stream.concat(Stream.of("--partitions=" + partitions), Stream.of(flags))
                 .toArray(String[]::new);
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES, all)) {
-            Idle idle = IdleBenchmark.watch(cluster, QUIET, WATCHED);
+            Idle idle = IdleBenchmark.measure(cluster, SETTLING, MEASURED);
             return new PartitionCountBenchmark(partitions, cluster.startTime().toMillis() / 1e3, idle);
         }
     }
@@ -49,7 +49,7 @@ public record PartitionCountBenchmark(int partitions, double startSeconds, Idle 
                 .sum();
     }
 
-    public List<SummaryRow> goals() {
+    public List<SummaryRow> summaryRows() {
         String what = "%,d partitions: ".formatted(partitions);
         return List.of(
                 SummaryRow.atMost(what + "startup time", startSeconds, "%.1f s", MAX_START_SECONDS),

@@ -30,16 +30,16 @@ public final class RecoverySummary {
     }
 
     /** Summarizes a re-replication. */
-    public static List<SummaryRow> of(TransferResult copying) {
+    public static List<SummaryRow> of(TransferResult transfer) {
         return List.of(
                 SummaryRow.atLeast(
-                        "Re-replication of %.0f MiB".formatted(copying.mebibytes()),
-                        copying.megabytesPerSecond(),
+                        "Re-replication of %.0f MiB".formatted(transfer.mebibytes()),
+                        transfer.megabytesPerSecond(),
                         "%.0f MB/s",
                         MIN_MEGABYTES_PER_SECOND),
                 SummaryRow.atMost(
                         "p99 write latency during re-replication, relative to the baseline",
-                        copying.slowdown(),
+                        transfer.slowdown(),
                         "%.1f times",
                         MAX_SLOWDOWN));
     }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** Measures re-replication after one of four workers is stopped permanently. */
 public final class RereplicationBenchmark {
     private static final int WORKERS = 4;
-    private static final int LEFT = WORKERS - 1;
+    private static final int SURVIVORS = WORKERS - 1;
     private static final String LOST = "w" + WORKERS;
     private static final double MEBI = 1 << 20;
 
@@ -29,7 +29,7 @@ public final class RereplicationBenchmark {
     /** The controller declares a worker down after HEARTBEAT_TIMEOUT. */
     private static final Duration DOWN_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final Duration HEALED_LIMIT = Duration.ofMinutes(20);
+    private static final Duration HEALTHY_TIMEOUT = Duration.ofMinutes(20);
 
     private RereplicationBenchmark() {}
 
@@ -40,24 +40,24 @@ public final class RereplicationBenchmark {
      */
     public static TransferResult measure(Workspace workspace, Consumer<String> events) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
-                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+                ClusterProbe probe = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
             cluster.generator(Subject.QUORATE).fill();
-            ClusterStatus before = view.await("healthy", HEALED_LIMIT, now -> now.isHealthy(WORKERS));
+            ClusterStatus before = probe.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(WORKERS));
             events.accept("Measuring baseline writes…");
-            LoadGenerator clients = cluster.throughFirst(LEFT);
-            LoadResult calm = clients.run(WRITES, BASELINE, MeasurementListener.NONE);
+            LoadGenerator clients = cluster.throughFirst(SURVIVORS);
+            LoadResult baseline = clients.run(WRITES, BASELINE, MeasurementListener.NONE);
             events.accept("Stopping " + LOST + " and waiting until it is declared down…");
             stop(cluster);
-            view.await("without " + LOST, DOWN_TIMEOUT, RereplicationBenchmark::isDeclaredDown);
+            probe.await("without " + LOST, DOWN_TIMEOUT, RereplicationBenchmark::isDeclaredDown);
             events.accept("Re-replicating…");
-            TransferResult copying = TransferResult.measure(
+            TransferResult transfer = TransferResult.measure(
                     copiedMebibytes(workspace, before, LOST),
-                    calm,
-                    span -> clients.run(WRITES, new Timing(Duration.ZERO, HEALED_LIMIT, 0), span),
-                    () -> view.await("healthy again", HEALED_LIMIT, now -> now.isHealthy(LEFT)));
+                    baseline,
+                    listener -> clients.run(WRITES, new Timing(Duration.ZERO, HEALTHY_TIMEOUT, 0), listener),
+                    () -> probe.await("healthy again", HEALTHY_TIMEOUT, now -> now.isHealthy(SURVIVORS)));
             FailoverBenchmark.check(clients);
-            return copying;
+            return transfer;
         }
     }
 
@@ -76,7 +76,7 @@ public final class RereplicationBenchmark {
     /** Returns the size of the worker's share of the data. */
     static double copiedMebibytes(Workspace workspace, ClusterStatus before, String worker) {
         double share =
-                before.worker(worker).map(ClusterStatus.Worker::holds).orElse(0) / (double) before.partitionCount();
+                before.worker(worker).map(ClusterStatus.Worker::replicas).orElse(0) / (double) before.partitionCount();
         return share * mebibytes(workspace);
     }
 

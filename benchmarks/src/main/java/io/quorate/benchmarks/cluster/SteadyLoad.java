@@ -13,14 +13,14 @@ import java.util.concurrent.FutureTask;
 /** A background load that survives the loss of a worker by reconnecting to the remaining ones. */
 final class SteadyLoad implements MeasurementListener, AutoCloseable {
     private static final Timing LONG = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
-    private static final int MAX_TIMES = 10_000;
+    private static final int MAX_RECONNECTS = 10_000;
     private static final long PAUSE_MILLIS = 20;
 
     private final QuorateStore cluster;
     private final Load load;
-    private final FutureTask<Boolean> task = new FutureTask<>(this::go, true);
+    private final FutureTask<Boolean> task = new FutureTask<>(this::runUntilClosed, true);
     private volatile boolean reconnect;
-    private volatile boolean ended;
+    private volatile boolean closed;
 
     /** Starts the load on its own thread. No other load may run on the cluster until it is closed. */
     SteadyLoad(QuorateStore cluster, Load load) {
@@ -29,8 +29,8 @@ final class SteadyLoad implements MeasurementListener, AutoCloseable {
         Thread.ofPlatform().daemon().name("bench-load").start(task);
     }
 
-    private void go() {
-        for (int i = 0; i < MAX_TIMES && !ended; i++) {
+    private void runUntilClosed() {
+        for (int i = 0; i < MAX_RECONNECTS && !closed; i++) {
             reconnect = false;
             try {
                 cluster.throughLiveWorkers().run(load, LONG, this);
@@ -41,19 +41,19 @@ final class SteadyLoad implements MeasurementListener, AutoCloseable {
     }
 
     /** Spreads the connections over all workers again. */
-    void spread() {
+    void rebalance() {
         reconnect = true;
     }
 
     @Override
     public boolean shouldStop() {
-        return reconnect || ended;
+        return reconnect || closed;
     }
 
     /** Stops the load and waits for all responses. */
     @Override
     public void close() {
-        ended = true;
+        closed = true;
         try {
             task.get();
         } catch (InterruptedException e) {

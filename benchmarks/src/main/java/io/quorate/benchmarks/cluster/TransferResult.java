@@ -20,10 +20,10 @@ public record TransferResult(double mebibytes, double seconds, LoadResult calm, 
     /** Runs the transfer and keeps the clients writing until it completes. */
     static TransferResult measure(
             double mebibytes, LoadResult calm, Function<MeasurementListener, LoadResult> clients, Runnable work) {
-        long beginNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         CompletableFuture<Double> seconds = CompletableFuture.supplyAsync(() -> {
             work.run();
-            return (System.nanoTime() - beginNanos) / 1e9;
+            return (System.nanoTime() - startNanos) / 1e9;
         });
         LoadResult meanwhile = clients.apply(new Until(seconds));
         try {

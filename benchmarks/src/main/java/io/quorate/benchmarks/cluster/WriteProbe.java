@@ -33,8 +33,8 @@ final class WriteProbe implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<URI> targets;
     private final Thread thread;
-    private volatile @Nullable Waiter wanted;
-    private volatile boolean ended;
+    private volatile @Nullable Waiter waiter;
+    private volatile boolean closed;
 
     /** A pending wait for the acknowledgement of a write sent at or after {@code sinceNanos}. */
     private record Waiter(long sinceNanos, CompletableFuture<Long> acknowledgedNanos) {}
@@ -62,20 +62,20 @@ final class WriteProbe implements AutoCloseable {
     }
 
     private void write() {
-        for (int i = 0; i < MAX_WRITES && !ended && Pause.millis(STEP_MILLIS); i++) {
+        for (int i = 0; i < MAX_WRITES && !closed && Pause.millis(STEP_MILLIS); i++) {
             HttpRequest request = HttpRequest.newBuilder(targets.get(i % targets.size()))
                     .timeout(RESPONSE_TIMEOUT)
                     .PUT(BodyPublishers.ofString(Integer.toString(i)))
                     .build();
             long sentNanos = System.nanoTime();
             var _ = http.sendAsync(request, BodyHandlers.discarding())
-                    .thenAccept(response -> answered(sentNanos, response));
+                    .thenAccept(response -> onResponse(sentNanos, response));
         }
     }
 
-    private void answered(long sentNanos, HttpResponse<?> response) {
+    private void onResponse(long sentNanos, HttpResponse<?> response) {
         long now = System.nanoTime();
-        Waiter waiting = wanted;
+        Waiter waiting = waiter;
         if (waiting != null && response.statusCode() / 100 == SUCCESS && sentNanos - waiting.sinceNanos >= 0) {
             waiting.acknowledgedNanos.complete(now);
         }
@@ -87,24 +87,24 @@ final class WriteProbe implements AutoCloseable {
      * @return the time from {@code sinceNanos} to the acknowledgement
      * @throws IllegalStateException on timeout
      */
-    Duration acknowledgedAfter(long sinceNanos, Duration limit) {
+    Duration acknowledgedAfter(long sinceNanos, Duration timeout) {
         Waiter waiting = new Waiter(sinceNanos, new CompletableFuture<>());
-        wanted = waiting;
+        waiter = waiting;
         try {
             return Duration.ofNanos(
-                    waiting.acknowledgedNanos.get(limit.toMillis(), TimeUnit.MILLISECONDS) - sinceNanos);
+                    waiting.acknowledgedNanos.get(timeout.toMillis(), TimeUnit.MILLISECONDS) - sinceNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted.", e);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException(
-                    "No write to %s was acknowledged for %d s.".formatted(targets.getFirst(), limit.toSeconds()), e);
+                    "No write to %s was acknowledged for %d s.".formatted(targets.getFirst(), timeout.toSeconds()), e);
         }
     }
 
     @Override
     public void close() {
-        ended = true;
+        closed = true;
         thread.interrupt();
         http.shutdownNow();
     }

@@ -40,7 +40,8 @@ public final class IdleCommand extends ClusterCommand {
     @Override
     public Integer call() {
         try (Workspace workspace = workspace(1, Content.STAMP_BYTES)) {
-            Idle idle = IdleBenchmark.watch(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
+            Idle idle =
+                    IdleBenchmark.measure(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
             output.print(idle.text(), idle);
             return ExitCode.OK;
         }

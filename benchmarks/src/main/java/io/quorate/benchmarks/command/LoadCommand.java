@@ -123,7 +123,7 @@ public final class LoadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Load> wanted = loads();
+        List<Load> workloads = loads();
         LoadGenerator generator = generator();
         if (!noFill) {
             output.event("filling", "Filling %,d keys…".formatted(keys));
@@ -131,7 +131,7 @@ public final class LoadCommand implements Callable<Integer> {
         }
         Timing timing = new Timing(duration(warmUp), duration(seconds), rate);
         boolean writes = !noFill;
-        for (Load load : wanted) {
+        for (Load load : workloads) {
             LoadResult result = generator.run(load, timing, MeasurementListener.NONE);
             output.print(result.text(), result);
             writes |= load.kind().writes();
@@ -140,9 +140,9 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private int readBack(LoadGenerator generator) {
-        ReadBackResult findings = generator.readBack();
-        output.print(findings.text(), findings);
-        return findings.lost() == 0 ? ExitCode.OK : ExitCode.VIOLATION;
+        ReadBackResult result = generator.readBack();
+        output.print(result.text(), result);
+        return result.lost() == 0 ? ExitCode.OK : ExitCode.VIOLATION;
     }
 
     private List<Load> loads() {
@@ -154,12 +154,12 @@ public final class LoadCommand implements Callable<Integer> {
             throw usageError("--seconds must be positive and at most 86400, --warm-up between 0 and 3600, and --rate at"
                     + " least 0.");
         }
-        List<Load> wanted = parsed();
+        List<Load> workloads = parsed();
         boolean isRedis = target == Target.redis || (target == Target.quorate && protocol == Protocol.redis);
-        if (isRedis && wanted.stream().anyMatch(load -> load.kind() == WorkloadType.YCSB_E)) {
+        if (isRedis && workloads.stream().anyMatch(load -> load.kind() == WorkloadType.YCSB_E)) {
             throw usageError("The Redis protocol has no range scans: ycsb-e requires --protocol http or client.");
         }
-        return wanted;
+        return workloads;
     }
 
     private List<Load> parsed() {
@@ -181,10 +181,10 @@ public final class LoadCommand implements Callable<Integer> {
                     keys);
         }
         return LoadGenerator.over(
-                spread(), target.wires(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
+                routing(), target.wires(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
     }
 
-    private Routing spread() {
+    private Routing routing() {
         String controller = leadersOf;
         if (controller == null) {
             return Routing.any(addresses());
@@ -192,7 +192,7 @@ public final class LoadCommand implements Callable<Integer> {
         if (target != Target.quorate) {
             throw usageError("--leaders-of requires --target quorate.");
         }
-        return LeaderMap.spread(controller, protocol.portOffset(), keys);
+        return LeaderMap.routing(controller, protocol.portOffset(), keys);
     }
 
     private List<InetSocketAddress> addresses() {
@@ -214,8 +214,8 @@ public final class LoadCommand implements Callable<Integer> {
         return address.getHostString() + ":" + address.getPort();
     }
 
-    private static Duration duration(double wantedSeconds) {
-        return Duration.ofMillis((long) (wantedSeconds * 1_000));
+    private static Duration duration(double inSeconds) {
+        return Duration.ofMillis((long) (inSeconds * 1_000));
     }
 
     private ParameterException usageError(String why) {

@@ -87,13 +87,13 @@ public final class PeersCommand extends ClusterCommand {
             names = "--report",
             paramLabel = "FILE",
             description = "A Markdown file to write the results to. Default: standard output.")
-    private @Nullable Path page;
+    private @Nullable Path reportFile;
 
     @Override
     public Integer call() {
         // Multi-process clusters run separately, because idle stores still use CPU and memory.
         Map<Boolean, List<Series>> series = series().stream()
-                .collect(Collectors.partitioningBy(one -> one.subject().store().isOfProcesses()));
+                .collect(Collectors.partitioningBy(one -> one.subject().store().isMultiProcess()));
         int slices = Math.ceilDiv(warmUp, FirstMinute.SLICE_SECONDS);
         try (Workspace workspace = workspace(keys, valueBytes);
                 Stores stores = new Stores(workspace, slices, this::progress)) {
@@ -107,7 +107,7 @@ public final class PeersCommand extends ClusterCommand {
                         new InterleavedRounds(stores, this::print).run(together, rounds, Duration.ofSeconds(seconds)));
             }
             report(new MarkdownReport(
-                    facts(workspace.directory(), stores.versions()),
+                    description(workspace.directory(), stores.versions()),
                     measurements,
                     stores.firstMinutes(),
                     stores.commandLine()));
@@ -139,11 +139,11 @@ public final class PeersCommand extends ClusterCommand {
                 one);
     }
 
-    private RunDescription facts(Path directory, List<String> versions) {
+    private RunDescription description(Path directory, List<String> versions) {
         String command = "./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --value-bytes %d"
                         .formatted(rounds, seconds, warmUp, keys, valueBytes)
-                + words("--only", only.size() == Subject.values().length ? List.of() : only)
-                + words("--load", loads);
+                + optionText("--only", only.size() == Subject.values().length ? List.of() : only)
+                + optionText("--load", loads);
         return new RunDescription(
                 LocalDate.now(ZoneOffset.UTC),
                 Machine.text(directory),
@@ -155,19 +155,19 @@ public final class PeersCommand extends ClusterCommand {
                 valueBytes);
     }
 
-    private static String words(String option, Collection<?> values) {
+    private static String optionText(String option, Collection<?> values) {
         return values.isEmpty()
                 ? ""
                 : " " + option + " " + values.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     private void report(MarkdownReport report) {
-        Path wanted = page;
-        if (wanted == null) {
+        Path file = reportFile;
+        if (file == null) {
             output.event("report", report.text());
         } else {
-            new ReportFile(wanted).write(report);
-            output.event("report", "Wrote the results to " + wanted + ".");
+            new ReportFile(file).write(report);
+            output.event("report", "Wrote the results to " + file + ".");
         }
     }
 }

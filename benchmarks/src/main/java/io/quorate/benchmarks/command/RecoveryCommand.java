@@ -47,23 +47,23 @@ public final class RecoveryCommand extends ClusterCommand {
         if (kills < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
             throw usageError("--kills must be at least 0, and --fill-mib between 0 and " + MAX_FILL_MEBI + ".");
         }
-        List<SummaryRow> goals = new ArrayList<>();
+        List<SummaryRow> summaryRows = new ArrayList<>();
         if (kills > 0) {
             progress("Starting and filling three workers…");
             try (Workspace workspace = workspace(KEYS, VALUE_BYTES)) {
-                goals.addAll(RecoverySummary.of(
+                summaryRows.addAll(RecoverySummary.of(
                         FailoverBenchmark.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
             }
         }
         if (fillMebi > 0) {
             int keys = fillMebi * LARGE_VALUES_PER_MEBI;
             try (Workspace workspace = workspace(keys, LARGE_VALUE_BYTES)) {
-                TransferResult copying = RereplicationBenchmark.measure(workspace, this::progress);
-                output.print(copying.text(), copying);
-                goals.addAll(RecoverySummary.of(copying));
+                TransferResult transfer = RereplicationBenchmark.measure(workspace, this::progress);
+                output.print(transfer.text(), transfer);
+                summaryRows.addAll(RecoverySummary.of(transfer));
             }
         }
-        output.print(SummaryRow.table(goals), goals);
+        output.print(SummaryRow.table(summaryRows), summaryRows);
         return ExitCode.OK;
     }
 }

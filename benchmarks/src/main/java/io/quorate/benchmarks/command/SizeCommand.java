@@ -52,26 +52,26 @@ public final class SizeCommand extends ClusterCommand {
         }
         String[] flags = memory == null ? new String[0] : new String[] {"--memory=" + memory};
         List<KeyCountResult> byKeys = new ArrayList<>();
-        for (int count : keys.stream().filter(wanted -> wanted > 0).toList()) {
+        for (int count : keys.stream().filter(each -> each > 0).toList()) {
             progress("Filling three workers with %,d keys…".formatted(count));
             try (Workspace workspace = workspace(count, VALUE_BYTES)) {
                 byKeys.add(KeyCountBenchmark.measure(workspace, this::progress, flags));
             }
         }
-        List<SummaryRow> goals = new ArrayList<>();
-        for (int count : partitions.stream().filter(wanted -> wanted > 0).toList()) {
+        List<SummaryRow> summaryRows = new ArrayList<>();
+        for (int count : partitions.stream().filter(each -> each > 0).toList()) {
             progress("Starting three workers with %,d partitions…".formatted(count));
             try (Workspace workspace = workspace(1, VALUE_BYTES)) {
-                PartitionCountBenchmark figures = PartitionCountBenchmark.measure(workspace, count, flags);
-                output.print(figures.text(), figures);
-                goals.addAll(figures.goals());
+                PartitionCountBenchmark results = PartitionCountBenchmark.measure(workspace, count, flags);
+                output.print(results.text(), results);
+                summaryRows.addAll(results.summaryRows());
             }
         }
         if (!byKeys.isEmpty()) {
             output.print(KeyCountResult.table(byKeys) + "\n", byKeys);
         }
-        if (!goals.isEmpty()) {
-            output.print(SummaryRow.table(goals), goals);
+        if (!summaryRows.isEmpty()) {
+            output.print(SummaryRow.table(summaryRows), summaryRows);
         }
         return ExitCode.OK;
     }

@@ -17,10 +17,10 @@ enum Target {
         return switch (this) {
             case quorate ->
                 protocol == Protocol.http
-                        ? places -> new HttpWire(content)
-                        : places -> new RedisWire(content, Wait.NOTHING);
-            case redis -> places -> new RedisWire(content, redisWait);
-            case etcd -> places -> new EtcdWire(content, places);
+                        ? slots -> new HttpWire(content)
+                        : slots -> new RedisWire(content, Wait.NOTHING);
+            case redis -> slots -> new RedisWire(content, redisWait);
+            case etcd -> slots -> new EtcdWire(content, slots);
         };
     }
 }

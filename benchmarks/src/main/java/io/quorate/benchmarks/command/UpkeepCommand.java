@@ -52,18 +52,18 @@ public final class UpkeepCommand extends ClusterCommand {
             throw usageError("--rate and --restore-keys must be at least 0, and --fill-mib between 0 and "
                     + MAX_FILL_MEBI + ".");
         }
-        List<SummaryRow> goals = new ArrayList<>();
+        List<SummaryRow> summaryRows = new ArrayList<>();
         if (fillMebi > 0) {
             try (Workspace workspace = workspace(fillMebi * VALUES_PER_MEBI, VALUE_BYTES)) {
-                goals.addAll(MaintenanceBenchmark.measure(workspace, rate, this::progress));
+                summaryRows.addAll(MaintenanceBenchmark.measure(workspace, rate, this::progress));
             }
         }
         if (restoreKeys > 0) {
             try (Workspace workspace = workspace(restoreKeys, SMALL_VALUE_BYTES)) {
-                goals.add(MaintenanceBenchmark.restore(workspace, this::progress));
+                summaryRows.add(MaintenanceBenchmark.restore(workspace, this::progress));
             }
         }
-        output.print(SummaryRow.table(goals), goals);
+        output.print(SummaryRow.table(summaryRows), summaryRows);
         return ExitCode.OK;
     }
 }

@@ -34,21 +34,21 @@ final class ClientDriver implements Driver {
     }
 
     @Override
-    public void run(Workload workload, Load width, Duration limit) {
-        var builder = QuorateClient.builder().maxInFlight(width.inFlight());
+    public void run(Workload workload, Load concurrency, Duration timeout) {
+        var builder = QuorateClient.builder().maxInFlight(concurrency.inFlight());
         addresses.forEach(builder::address);
         try (QuorateClient client = builder.build()) {
-            new Calls(client, content, workload, System.nanoTime() + limit.toNanos()).run(width);
+            new Calls(client, content, workload, System.nanoTime() + timeout.toNanos()).run(concurrency);
         }
     }
 
     /** The calls of one run. Access to the workload is synchronized. */
     private record Calls(QuorateClient client, Content content, Workload workload, long deadlineNanos) {
-        void run(Load width) {
+        void run(Load concurrency) {
             Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
             List<Thread> threads = new ArrayList<>();
-            for (int i = 0; i < width.inFlight(); i++) {
-                int number = i / width.depth();
+            for (int i = 0; i < concurrency.inFlight(); i++) {
+                int number = i / concurrency.depth();
                 threads.add(Thread.ofVirtual()
                         .uncaughtExceptionHandler((thread, thrown) -> failures.add(thrown))
                         .start(() -> callUntilFinished(number)));
@@ -72,14 +72,14 @@ final class ClientDriver implements Driver {
         private void callUntilFinished(int number) {
             Request request = new Request();
             while (true) {
-                boolean asked;
+                boolean due;
                 synchronized (workload) {
                     if (workload.isFinished()) {
                         return;
                     }
-                    asked = workload.next(number, request);
+                    due = workload.next(number, request);
                 }
-                if (asked) {
+                if (due) {
                     call(request);
                 } else {
                     LockSupport.parkNanos(IDLE_NANOS);
@@ -93,12 +93,12 @@ final class ClientDriver implements Driver {
         private void call(Request request) {
             boolean again = true;
             while (again) {
-                String refusal = execute(request);
+                String error = execute(request);
                 synchronized (workload) {
-                    if (refusal.isEmpty()) {
+                    if (error.isEmpty()) {
                         again = workload.done(request);
                     } else {
-                        workload.failed(request, refusal);
+                        workload.failed(request, error);
                         again = false;
                     }
                 }

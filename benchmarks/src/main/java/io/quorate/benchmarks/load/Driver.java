@@ -7,9 +7,9 @@ interface Driver {
     /**
      * Sends requests until the workload is finished and all responses have arrived.
      *
-     * @param width the number of connections and their pipeline depth
-     * @param limit the timeout of the whole run
+     * @param concurrency the number of connections and their pipeline depth
+     * @param timeout the timeout of the whole run
      * @throws LostServerException if the server is unreachable or unresponsive, or the timeout expires
      */
-    void run(Workload workload, Load width, Duration limit);
+    void run(Workload workload, Load concurrency, Duration timeout);
 }

@@ -6,43 +6,43 @@ import java.util.Deque;
 /** Writes every key once, retrying rejected writes. */
 final class FillWorkload implements Workload {
     /** The fill is aborted after this many consecutive rejections. */
-    private static final int MAX_REFUSALS = 10_000;
+    private static final int MAX_REJECTIONS = 10_000;
 
-    private final WriteTracker ledger;
-    private final Deque<Integer> again = new ArrayDeque<>();
+    private final WriteTracker tracker;
+    private final Deque<Integer> retries = new ArrayDeque<>();
     private int next;
     private int left;
-    private int refusals;
+    private int rejections;
 
-    FillWorkload(WriteTracker ledger) {
-        this.ledger = ledger;
-        this.left = ledger.keys();
+    FillWorkload(WriteTracker tracker) {
+        this.tracker = tracker;
+        this.left = tracker.keys();
     }
 
     @Override
     public boolean next(int connection, Request request) {
-        Integer refused = again.poll();
-        if (refused == null && next == ledger.keys()) {
+        Integer retry = retries.poll();
+        if (retry == null && next == tracker.keys()) {
             return false;
         }
         request.action = Action.PUT;
-        request.key = refused == null ? next++ : refused;
-        ledger.started(request);
+        request.key = retry == null ? next++ : retry;
+        tracker.started(request);
         return true;
     }
 
     @Override
     public boolean done(Request request) {
-        ledger.acknowledged(request);
+        tracker.acknowledged(request);
         left--;
-        refusals = 0;
+        rejections = 0;
         return false;
     }
 
     @Override
     public void failed(Request request, String why) {
-        again.add(request.key);
-        if (++refusals > MAX_REFUSALS) {
+        retries.add(request.key);
+        if (++rejections > MAX_REJECTIONS) {
             throw new LostServerException("The server keeps rejecting writes: " + why);
         }
     }

@@ -13,37 +13,37 @@ final class KeyChoice {
     static final int MAX_SCANNED = 100;
 
     private final WorkloadType kind;
-    private final Routing spread;
-    private final WriteTracker ledger;
+    private final Routing routing;
+    private final WriteTracker tracker;
     private final RandomGenerator random;
     private final Zipf zipf;
 
-    KeyChoice(WorkloadType kind, Routing spread, WriteTracker ledger, long seed) {
+    KeyChoice(WorkloadType kind, Routing routing, WriteTracker tracker, long seed) {
         this.kind = kind;
-        this.spread = spread;
-        this.ledger = ledger;
+        this.routing = routing;
+        this.tracker = tracker;
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-        this.zipf = new Zipf(kind.skew() == WorkloadType.Skew.NONE ? 1 : ledger.keys());
+        this.zipf = new Zipf(kind.skew() == WorkloadType.Skew.NONE ? 1 : tracker.keys());
     }
 
     /** Fills in the connection's next request. */
     void draw(int connection, Request request) {
         request.action = kind.action(random.nextInt(100));
         if (request.action == Action.INSERT) {
-            request.key = ledger.insert();
+            request.key = tracker.insert();
             return;
         }
         request.count = request.action == Action.SCAN ? 1 + random.nextInt(MAX_SCANNED) : 0;
-        List<Integer> own = spread.keys(connection);
-        int keys = own.isEmpty() ? ledger.keys() : own.size();
-        int place = place(keys);
-        request.key = own.isEmpty() ? place : own.get(place);
+        List<Integer> own = routing.keys(connection);
+        int keys = own.isEmpty() ? tracker.keys() : own.size();
+        int pickIndex = pickIndex(keys);
+        request.key = own.isEmpty() ? pickIndex : own.get(pickIndex);
     }
 
-    private int place(int keys) {
+    private int pickIndex(int keys) {
         return switch (kind.skew()) {
             case NONE -> random.nextInt(keys);
-            case FAVOURITES -> (int) (zipf.next(random) * SCATTER % keys);
+            case ZIPFIAN -> (int) (zipf.next(random) * SCATTER % keys);
             case LATEST -> keys - 1 - Math.min(keys - 1, zipf.next(random));
         };
     }

@@ -34,15 +34,14 @@ public final class LeaderMap {
      * @param portOffset the offset from a worker's HTTP port to the port to connect to
      * @throws LostServerException if the partition map cannot be fetched
      */
-    public static Routing spread(String controller, int portOffset, int keys) {
+    public static Routing routing(String controller, int portOffset, int keys) {
         try (HttpClient http = HttpClient.newHttpClient()) {
             URI map = URI.create(controller + "/map");
             HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(map).timeout(REQUEST_TIMEOUT).build(), BodyHandlers.ofString());
             return of(MAPPER.readTree(response.body()), portOffset, keys);
-        } catch (IOException | JacksonException | IllegalArgumentException unanswered) {
-            throw new LostServerException(
-                    "Cannot fetch %s/map: %s.".formatted(controller, unanswered.getMessage()), unanswered);
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
+            throw new LostServerException("Cannot fetch %s/map: %s.".formatted(controller, e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LostServerException("Interrupted.", e);

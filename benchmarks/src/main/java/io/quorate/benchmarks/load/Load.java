@@ -51,6 +51,6 @@ public record Load(WorkloadType kind, int connections, int depth) {
 
     @Override
     public String toString() {
-        return kind.written() + ":" + connections + (depth == 1 ? "" : "x" + depth);
+        return kind.cliName() + ":" + connections + (depth == 1 ? "" : "x" + depth);
     }
 }

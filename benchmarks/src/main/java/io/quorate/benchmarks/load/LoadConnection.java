@@ -29,11 +29,11 @@ final class LoadConnection implements ResponseListener {
     private final Deque<Request> free = new ArrayDeque<>();
     private final Deque<Request> followUps = new ArrayDeque<>();
     private long written;
-    private int unanswered;
+    private int outstanding;
 
     /** @param key the selection key of a connected, non-blocking channel */
     LoadConnection(
-            int number, InetSocketAddress address, SelectionKey key, Load load, WireFactory kind, Workload workload) {
+            int number, InetSocketAddress address, SelectionKey key, Load load, WireFactory wires, Workload workload) {
         this.number = number;
         this.address = address;
         this.channel = (SocketChannel) key.channel();
@@ -41,7 +41,7 @@ final class LoadConnection implements ResponseListener {
         this.workload = workload;
         // Responses may arrive out of order, so at least four slots per request leave room for stragglers.
         int slots = Integer.highestOneBit(load.depth() * 8 - 1);
-        this.wire = kind.on(slots);
+        this.wire = wires.on(slots);
         this.inFlight = new Request[slots];
         int keys = load.kind() == WorkloadType.YCSB_E ? KeyChoice.MAX_SCANNED : 1;
         this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * wire.responseBytes(keys)));
@@ -54,8 +54,8 @@ final class LoadConnection implements ResponseListener {
     }
 
     /** Returns the number of outstanding requests. */
-    int unanswered() {
-        return unanswered + followUps.size();
+    int outstanding() {
+        return outstanding + followUps.size();
     }
 
     /** Sends the workload's next requests while slots and buffer space are available. */
@@ -68,7 +68,7 @@ final class LoadConnection implements ResponseListener {
                 break;
             }
             inFlight[slot(written++)] = request;
-            unanswered++;
+            outstanding++;
             write(request);
         }
         flush();
@@ -103,13 +103,13 @@ final class LoadConnection implements ResponseListener {
         out.flip();
         try {
             channel.write(out);
-        } catch (IOException gone) {
-            throw lost(gone);
+        } catch (IOException e) {
+            throw lost(e);
         }
-        int wanted = out.hasRemaining() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ;
+        int interestOps = out.hasRemaining() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ;
         out.compact();
-        if (key.interestOps() != wanted) {
-            key.interestOps(wanted);
+        if (key.interestOps() != interestOps) {
+            key.interestOps(interestOps);
         }
     }
 
@@ -118,12 +118,12 @@ final class LoadConnection implements ResponseListener {
         int received;
         try {
             received = channel.read(in);
-        } catch (IOException gone) {
-            throw lost(gone);
+        } catch (IOException e) {
+            throw lost(e);
         }
         if (received < 0) {
             throw new LostServerException(
-                    "%s closed a connection with %d requests in flight.".formatted(address, unanswered));
+                    "%s closed a connection with %d requests in flight.".formatted(address, outstanding));
         }
         in.flip();
         wire.read(in, out, this);
@@ -134,18 +134,18 @@ final class LoadConnection implements ResponseListener {
         return received;
     }
 
-    private LostServerException lost(IOException gone) {
-        return new LostServerException("Lost the connection to %s: %s.".formatted(address, gone.getMessage()), gone);
+    private LostServerException lost(IOException e) {
+        return new LostServerException("Lost the connection to %s: %s.".formatted(address, e.getMessage()), e);
     }
 
     @Override
     public void done(long request, long stamp) {
-        Request answered = take(request);
-        answered.found = stamp;
-        if (workload.done(answered)) {
-            followUps.add(answered);
+        Request completed = take(request);
+        completed.found = stamp;
+        if (workload.done(completed)) {
+            followUps.add(completed);
         } else {
-            free.push(answered);
+            free.push(completed);
         }
     }
 
@@ -156,19 +156,19 @@ final class LoadConnection implements ResponseListener {
 
     @Override
     public void failed(long request, String why) {
-        Request answered = take(request);
-        workload.failed(answered, why);
-        free.push(answered);
+        Request completed = take(request);
+        workload.failed(completed, why);
+        free.push(completed);
     }
 
     private Request take(long request) {
-        Request answered = inFlight[slot(request)];
-        if (answered == null) {
+        Request completed = inFlight[slot(request)];
+        if (completed == null) {
             throw new LostServerException(address + " sent a response without a request.");
         }
         inFlight[slot(request)] = null;
-        unanswered--;
-        return answered;
+        outstanding--;
+        return completed;
     }
 
     private int slot(long request) {

@@ -10,39 +10,39 @@ import java.util.List;
  */
 public final class LoadGenerator {
     private static final Duration GRACE = Duration.ofSeconds(30);
-    private static final Duration FILL_LIMIT = Duration.ofMinutes(5);
-    private static final Duration FILL_LIMIT_PER_KEY = Duration.ofNanos(500_000);
+    private static final Duration FILL_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration FILL_TIMEOUT_PER_KEY = Duration.ofNanos(500_000);
     private static final Load FILL = new Load(WorkloadType.PUT, 256, 1);
     private static final Load READ_BACK = new Load(WorkloadType.GET, 64, 1);
 
     private final Driver driver;
-    private final Routing spread;
-    private final WriteTracker ledger;
+    private final Routing routing;
+    private final WriteTracker tracker;
     private long seed;
 
-    private LoadGenerator(Driver driver, Routing spread, WriteTracker ledger) {
+    private LoadGenerator(Driver driver, Routing routing, WriteTracker tracker) {
         this.driver = driver;
-        this.spread = spread;
-        this.ledger = ledger;
+        this.routing = routing;
+        this.tracker = tracker;
     }
 
-    private static WriteTracker ledger(int keys) {
+    private static WriteTracker newTracker(int keys) {
         return new WriteTracker(keys, System.currentTimeMillis());
     }
 
     /** A generator that writes to sockets. */
-    public static LoadGenerator over(Routing spread, WireFactory wires, int keys) {
-        return new LoadGenerator(new SocketDriver(spread, wires), spread, ledger(keys));
+    public static LoadGenerator over(Routing routing, WireFactory wires, int keys) {
+        return new LoadGenerator(new SocketDriver(routing, wires), routing, newTracker(keys));
     }
 
     /** Returns a generator that uses the Java client, which routes to the leaders itself. */
     public static LoadGenerator throughClient(List<String> addresses, Content content, int keys) {
-        return new LoadGenerator(new ClientDriver(addresses, content), Routing.any(List.of()), ledger(keys));
+        return new LoadGenerator(new ClientDriver(addresses, content), Routing.any(List.of()), newTracker(keys));
     }
 
     /** Returns a generator with another routing or protocol that shares this one's keys and acknowledged writes. */
-    public LoadGenerator withRouting(Routing otherSpread, WireFactory wires) {
-        return new LoadGenerator(new SocketDriver(otherSpread, wires), otherSpread, ledger);
+    public LoadGenerator withRouting(Routing otherRouting, WireFactory wires) {
+        return new LoadGenerator(new SocketDriver(otherRouting, wires), otherRouting, tracker);
     }
 
     /** Writes every key once. */
@@ -51,22 +51,25 @@ public final class LoadGenerator {
     }
 
     /** Writes every key once, with the given connections and pipeline depth. */
-    public void fill(Load width) {
-        driver.run(new FillWorkload(ledger), width, FILL_LIMIT.plus(FILL_LIMIT_PER_KEY.multipliedBy(ledger.keys())));
+    public void fill(Load concurrency) {
+        driver.run(
+                new FillWorkload(tracker),
+                concurrency,
+                FILL_TIMEOUT.plus(FILL_TIMEOUT_PER_KEY.multipliedBy(tracker.keys())));
     }
 
     /** Puts the load on the store and measures it. */
-    public LoadResult run(Load load, Timing timing, MeasurementListener span) {
-        KeyChoice choice = new KeyChoice(load.kind(), spread, ledger, ++seed);
-        TimedLoad workload = new TimedLoad(load, choice, ledger, timing, span);
+    public LoadResult run(Load load, Timing timing, MeasurementListener listener) {
+        KeyChoice choice = new KeyChoice(load.kind(), routing, tracker, ++seed);
+        TimedLoad workload = new TimedLoad(load, choice, tracker, timing, listener);
         driver.run(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
         return workload.result();
     }
 
     /** Verifies a sample of the acknowledged writes. */
     public ReadBackResult readBack() {
-        ReadBack workload = new ReadBack(ledger);
-        driver.run(workload, READ_BACK, FILL_LIMIT);
+        ReadBack workload = new ReadBack(tracker);
+        driver.run(workload, READ_BACK, FILL_TIMEOUT);
         return workload.result();
     }
 }

@@ -13,18 +13,18 @@ final class ReadBack implements Workload {
 
     private static final int DESCRIBED = 10;
 
-    private final WriteTracker ledger;
+    private final WriteTracker tracker;
     private final Deque<Integer> keys = new ArrayDeque<>();
     private final List<String> described = new ArrayList<>();
     private final int sampled;
     private int left;
     private int lost;
 
-    ReadBack(WriteTracker ledger) {
-        this.ledger = ledger;
-        int step = Math.max(1, ledger.keys() / SAMPLE);
-        for (int key = 0; key < ledger.keys(); key += step) {
-            if (ledger.oldest(key) > 0) {
+    ReadBack(WriteTracker tracker) {
+        this.tracker = tracker;
+        int step = Math.max(1, tracker.keys() / SAMPLE);
+        for (int key = 0; key < tracker.keys(); key += step) {
+            if (tracker.oldest(key) > 0) {
                 keys.add(key);
             }
         }
@@ -50,7 +50,7 @@ final class ReadBack implements Workload {
     @Override
     public boolean done(Request request) {
         left--;
-        long oldest = ledger.oldest(request.key);
+        long oldest = tracker.oldest(request.key);
         if (request.found < oldest) {
             lost++;
             if (described.size() < DESCRIBED) {

@@ -17,7 +17,7 @@ final class Request {
     long generation;
 
     /** The send time, or the scheduled time in an open loop. */
-    long beginNanos;
+    long startNanos;
 
     /** The stamp of the value that was read. */
     long found = Content.NO_STAMP;

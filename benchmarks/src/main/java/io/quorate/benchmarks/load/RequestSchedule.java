@@ -11,15 +11,15 @@ final class RequestSchedule {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final double perSecond;
-    private final long beginNanos;
+    private final long startNanos;
     private long sent;
 
     /**
      * @param perSecond 0 for a closed loop
      */
-    RequestSchedule(double perSecond, long beginNanos) {
+    RequestSchedule(double perSecond, long startNanos) {
         this.perSecond = perSecond;
-        this.beginNanos = beginNanos;
+        this.startNanos = startNanos;
     }
 
     boolean isOpen() {
@@ -39,10 +39,10 @@ final class RequestSchedule {
 
     /** Returns the number of requests that are overdue. */
     long overdue(long nowNanos) {
-        return isOpen() ? Math.max(0, (long) ((nowNanos - beginNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
+        return isOpen() ? Math.max(0, (long) ((nowNanos - startNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
     }
 
     private long dueNanos() {
-        return beginNanos + (long) (sent / perSecond * NANOS_PER_SECOND);
+        return startNanos + (long) (sent / perSecond * NANOS_PER_SECOND);
     }
 }

@@ -16,23 +16,23 @@ import java.util.List;
  * Drives all connections from one thread, because the load generator shares the machine with the servers and must use
  * little CPU.
  */
-record SocketDriver(Routing spread, WireFactory wires) implements Driver {
-    private static final int CONNECT_LIMIT_MILLIS = 5_000;
-    private static final long CONNECT_ALL_LIMIT_NANOS = Duration.ofSeconds(30).toNanos();
+record SocketDriver(Routing routing, WireFactory wires) implements Driver {
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    private static final long CONNECT_ALL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long SELECT_MILLIS = 100;
-    private static final long SILENCE_LIMIT_NANOS = Duration.ofSeconds(15).toNanos();
+    private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
     @Override
-    public void run(Workload workload, Load width, Duration limit) {
+    public void run(Workload workload, Load concurrency, Duration timeout) {
         List<LoadConnection> connections = new ArrayList<>();
         try (Selector selector = Selector.open()) {
             try {
-                long beginNanos = System.nanoTime();
-                for (int i = 0; i < width.connections(); i++) {
-                    checkConnectTimeout(beginNanos, i);
-                    connections.add(connect(i, selector, width, workload));
+                long startNanos = System.nanoTime();
+                for (int i = 0; i < concurrency.connections(); i++) {
+                    checkConnectTimeout(startNanos, i);
+                    connections.add(connect(i, selector, concurrency, workload));
                 }
-                new EventLoop(selector, connections, workload, limit).run();
+                new EventLoop(selector, connections, workload, timeout).run();
             } finally {
                 connections.forEach(LoadConnection::close);
             }
@@ -41,19 +41,20 @@ record SocketDriver(Routing spread, WireFactory wires) implements Driver {
         }
     }
 
-    private static void checkConnectTimeout(long beginNanos, int connected) {
-        if (System.nanoTime() - beginNanos > CONNECT_ALL_LIMIT_NANOS) {
+    private static void checkConnectTimeout(long startNanos, int connected) {
+        if (System.nanoTime() - startNanos > CONNECT_ALL_TIMEOUT_NANOS) {
             throw new LostServerException("The server accepted only %d connections in %d s."
-                    .formatted(connected, CONNECT_ALL_LIMIT_NANOS / 1_000_000_000));
+                    .formatted(connected, CONNECT_ALL_TIMEOUT_NANOS / 1_000_000_000));
         }
     }
 
-    private LoadConnection connect(int number, Selector selector, Load width, Workload workload) throws IOException {
-        InetSocketAddress address = spread.group(number).address();
+    private LoadConnection connect(int number, Selector selector, Load concurrency, Workload workload)
+            throws IOException {
+        InetSocketAddress address = routing.group(number).address();
         SocketChannel channel = SocketChannel.open();
         try {
             Socket socket = channel.socket();
-            socket.connect(address, CONNECT_LIMIT_MILLIS);
+            socket.connect(address, CONNECT_TIMEOUT_MILLIS);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.configureBlocking(false);
         } catch (IOException refused) {
@@ -62,7 +63,7 @@ record SocketDriver(Routing spread, WireFactory wires) implements Driver {
                     "Cannot connect to %s: %s.".formatted(address, refused.getMessage()), refused);
         }
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-        LoadConnection connection = new LoadConnection(number, address, key, width, wires, workload);
+        LoadConnection connection = new LoadConnection(number, address, key, concurrency, wires, workload);
         key.attach(connection);
         return connection;
     }
@@ -72,22 +73,22 @@ record SocketDriver(Routing spread, WireFactory wires) implements Driver {
         private final Selector selector;
         private final List<LoadConnection> connections;
         private final Workload workload;
-        private final Duration limit;
-        private final long beginNanos = System.nanoTime();
-        private long lastReceivedNanos = beginNanos;
+        private final Duration timeout;
+        private final long startNanos = System.nanoTime();
+        private long lastReceivedNanos = startNanos;
         private int first;
 
-        EventLoop(Selector selector, List<LoadConnection> connections, Workload workload, Duration limit) {
+        EventLoop(Selector selector, List<LoadConnection> connections, Workload workload, Duration timeout) {
             this.selector = selector;
             this.connections = connections;
             this.workload = workload;
-            this.limit = limit;
+            this.timeout = timeout;
         }
 
         void run() throws IOException {
             connections.forEach(LoadConnection::sendRequests);
             try (Ticker _ = workload.isPaced() ? Ticker.waking(selector) : Ticker.NONE) {
-                while (!(workload.isFinished() && unanswered() == 0)) {
+                while (!(workload.isFinished() && outstanding() == 0)) {
                     selector.select(this::ready, SELECT_MILLIS);
                     if (workload.isPaced()) {
                         sendDueRequests();
@@ -113,22 +114,22 @@ record SocketDriver(Routing spread, WireFactory wires) implements Driver {
             }
         }
 
-        private int unanswered() {
+        private int outstanding() {
             int sum = 0;
             for (LoadConnection connection : connections) {
-                sum += connection.unanswered();
+                sum += connection.outstanding();
             }
             return sum;
         }
 
         private void checkTime() {
             long now = System.nanoTime();
-            if (now - lastReceivedNanos > SILENCE_LIMIT_NANOS && unanswered() > 0) {
+            if (now - lastReceivedNanos > IDLE_TIMEOUT_NANOS && outstanding() > 0) {
                 throw new LostServerException("The server has not responded for %d s; %d requests are in flight."
-                        .formatted(SILENCE_LIMIT_NANOS / 1_000_000_000, unanswered()));
+                        .formatted(IDLE_TIMEOUT_NANOS / 1_000_000_000, outstanding()));
             }
-            if (now - beginNanos > limit.toNanos()) {
-                throw new LostServerException("The load did not finish within %d s.".formatted(limit.toSeconds()));
+            if (now - startNanos > timeout.toNanos()) {
+                throw new LostServerException("The load did not finish within %d s.".formatted(timeout.toSeconds()));
             }
         }
     }

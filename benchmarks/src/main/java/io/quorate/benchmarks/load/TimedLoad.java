@@ -11,36 +11,36 @@ final class TimedLoad implements Workload {
 
     private final Load load;
     private final KeyChoice choice;
-    private final WriteTracker ledger;
+    private final WriteTracker tracker;
     private final Timing timing;
-    private final MeasurementListener span;
-    private final long countsFromNanos;
+    private final MeasurementListener listener;
+    private final long measuredFromNanos;
     private long endNanos;
     private final Histogram latencies = new Histogram(1, MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
 
-    private RequestSchedule pace;
-    private boolean counts;
-    private boolean over;
+    private RequestSchedule schedule;
+    private boolean measuring;
+    private boolean finished;
     private long operations;
     private long failed;
     private long missing;
     private long unsent;
     private String refusal = "";
 
-    TimedLoad(Load load, KeyChoice choice, WriteTracker ledger, Timing timing, MeasurementListener span) {
+    TimedLoad(Load load, KeyChoice choice, WriteTracker tracker, Timing timing, MeasurementListener listener) {
         long now = System.nanoTime();
         this.load = load;
         this.choice = choice;
-        this.ledger = ledger;
+        this.tracker = tracker;
         this.timing = timing;
-        this.pace = new RequestSchedule(timing.perSecond(), now);
-        this.span = span;
-        this.countsFromNanos = now + timing.warmUp().toNanos();
-        this.endNanos = countsFromNanos + timing.measured().toNanos();
+        this.schedule = new RequestSchedule(timing.perSecond(), now);
+        this.listener = listener;
+        this.measuredFromNanos = now + timing.warmUp().toNanos();
+        this.endNanos = measuredFromNanos + timing.measured().toNanos();
     }
 
     LoadResult result() {
-        double seconds = Math.max(1, endNanos - countsFromNanos) / NANOS_PER_SECOND;
+        double seconds = Math.max(1, endNanos - measuredFromNanos) / NANOS_PER_SECOND;
         return new LoadResult(
                 load.toString(),
                 seconds,
@@ -57,28 +57,28 @@ final class TimedLoad implements Workload {
     public boolean next(int connection, Request request) {
         long now = System.nanoTime();
         moveTo(now);
-        if (over || !pace.isDue(now)) {
+        if (finished || !schedule.isDue(now)) {
             return false;
         }
-        request.beginNanos = pace.take(now);
+        request.startNanos = schedule.take(now);
         choice.draw(connection, request);
         if (request.action == Action.PUT || request.action == Action.INSERT) {
-            ledger.started(request);
+            tracker.started(request);
         }
         return true;
     }
 
     private void moveTo(long now) {
-        if (!counts && now - countsFromNanos >= 0) {
-            counts = true;
-            pace = new RequestSchedule(timing.perSecond(), countsFromNanos);
-            span.onStart();
+        if (!measuring && now - measuredFromNanos >= 0) {
+            measuring = true;
+            schedule = new RequestSchedule(timing.perSecond(), measuredFromNanos);
+            listener.onStart();
         }
-        if (!over && (now - endNanos >= 0 || span.shouldStop())) {
-            over = true;
+        if (!finished && (now - endNanos >= 0 || listener.shouldStop())) {
+            finished = true;
             endNanos = Math.min(endNanos, now);
-            unsent = pace.overdue(endNanos);
-            span.onEnd();
+            unsent = schedule.overdue(endNanos);
+            listener.onEnd();
         }
     }
 
@@ -86,18 +86,18 @@ final class TimedLoad implements Workload {
     public boolean done(Request request) {
         if (request.action == Action.READ_THEN_WRITE) {
             request.action = Action.PUT;
-            ledger.started(request);
+            tracker.started(request);
             return true;
         }
         if (request.action == Action.PUT || request.action == Action.INSERT) {
-            ledger.acknowledged(request);
+            tracker.acknowledged(request);
         }
         long now = System.nanoTime();
         moveTo(now);
-        if (counts && request.beginNanos - countsFromNanos >= 0) {
-            latencies.recordValue(Math.clamp(now - request.beginNanos, 1, MAX_LATENCY_NANOS));
+        if (measuring && request.startNanos - measuredFromNanos >= 0) {
+            latencies.recordValue(Math.clamp(now - request.startNanos, 1, MAX_LATENCY_NANOS));
         }
-        if (counts && !over) {
+        if (measuring && !finished) {
             operations++;
             missing += request.action == Action.GET && request.found == Content.NO_STAMP ? 1 : 0;
         }
@@ -106,18 +106,18 @@ final class TimedLoad implements Workload {
 
     @Override
     public void failed(Request request, String why) {
-        failed += counts && !over ? 1 : 0;
+        failed += measuring && !finished ? 1 : 0;
         refusal = refusal.isEmpty() ? why : refusal;
     }
 
     @Override
     public boolean isFinished() {
         moveTo(System.nanoTime());
-        return over;
+        return finished;
     }
 
     @Override
     public boolean isPaced() {
-        return pace.isOpen();
+        return schedule.isOpen();
     }
 }

@@ -15,23 +15,23 @@ public enum WorkloadType {
     PUT(0, Action.PUT, Skew.NONE),
     GET(100, Action.PUT, Skew.NONE),
     /** Half reads, half updates. */
-    YCSB_A(50, Action.PUT, Skew.FAVOURITES),
+    YCSB_A(50, Action.PUT, Skew.ZIPFIAN),
     /** Reads and a few updates. */
-    YCSB_B(95, Action.PUT, Skew.FAVOURITES),
+    YCSB_B(95, Action.PUT, Skew.ZIPFIAN),
     /** Read-only. */
-    YCSB_C(100, Action.PUT, Skew.FAVOURITES),
+    YCSB_C(100, Action.PUT, Skew.ZIPFIAN),
     /** Reads of recently inserted keys, and inserts. */
     YCSB_D(95, Action.INSERT, Skew.LATEST),
     /** Short ranges, and insertions. */
-    YCSB_E(95, Action.INSERT, Skew.FAVOURITES),
+    YCSB_E(95, Action.INSERT, Skew.ZIPFIAN),
     /** Half reads, half read-modify-writes. */
-    YCSB_F(50, Action.READ_THEN_WRITE, Skew.FAVOURITES);
+    YCSB_F(50, Action.READ_THEN_WRITE, Skew.ZIPFIAN);
 
     /** The key distribution. */
     enum Skew {
         NONE,
         /** A few scattered hot keys receive most requests. */
-        FAVOURITES,
+        ZIPFIAN,
         /** Recently inserted keys receive most requests. */
         LATEST
     }
@@ -47,18 +47,18 @@ public enum WorkloadType {
     }
 
     /** The name on the command line. */
-    public String written() {
+    public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     static Optional<WorkloadType> named(String text) {
         return Arrays.stream(values())
-                .filter(kind -> kind.written().equals(text))
+                .filter(kind -> kind.cliName().equals(text))
                 .findFirst();
     }
 
     static String names() {
-        return Arrays.stream(values()).map(WorkloadType::written).collect(Collectors.joining(", "));
+        return Arrays.stream(values()).map(WorkloadType::cliName).collect(Collectors.joining(", "));
     }
 
     /** Maps a random number from 0 to 99 to an operation. */

@@ -7,7 +7,7 @@ import org.openjdk.jmh.Main;
 /** The entry point of {@code quorate bench micro}: JMH with this project's default options. */
 public final class MicroMain {
     /** Average nanoseconds per operation, in one fork, after three seconds of warm-up. */
-    private static final List<List<String>> USUAL = List.of(
+    private static final List<List<String>> DEFAULT_OPTIONS = List.of(
             List.of("-bm", "avgt"),
             List.of("-tu", "ns"),
             List.of("-f", "1"),
@@ -28,9 +28,11 @@ public final class MicroMain {
 
     /** Adds the default options that the caller did not give. JMH rejects duplicate options. */
     static List<String> completed(List<String> arguments) {
-        List<String> words = new ArrayList<>(arguments);
-        USUAL.stream().filter(option -> !arguments.contains(option.getFirst())).forEach(words::addAll);
-        words.addAll(ALLOCATIONS);
-        return words;
+        List<String> options = new ArrayList<>(arguments);
+        DEFAULT_OPTIONS.stream()
+                .filter(option -> !arguments.contains(option.getFirst()))
+                .forEach(options::addAll);
+        options.addAll(ALLOCATIONS);
+        return options;
     }
 }

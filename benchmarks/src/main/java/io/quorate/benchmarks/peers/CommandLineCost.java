@@ -24,8 +24,8 @@ public record CommandLineCost(String command, double seconds, double cpuSeconds)
                 of("--version", "--version"));
     }
 
-    private static CommandLineCost of(String title, String... words) {
-        List<String> command = Stream.concat(Stream.of(QuorateStore.script().toString()), Stream.of(words))
+    private static CommandLineCost of(String title, String... arguments) {
+        List<String> command = Stream.concat(Stream.of(QuorateStore.script().toString()), Stream.of(arguments))
                 .toList();
         List<CommandLineCost> calls =
                 IntStream.range(0, CALLS).mapToObj(call -> once(title, command)).toList();
@@ -35,13 +35,13 @@ public record CommandLineCost(String command, double seconds, double cpuSeconds)
                 median(calls.stream().map(CommandLineCost::cpuSeconds)));
     }
 
-    private static double median(Stream<Double> figures) {
-        return figures.sorted().skip(CALLS / 2).findFirst().orElseThrow();
+    private static double median(Stream<Double> results) {
+        return results.sorted().skip(CALLS / 2).findFirst().orElseThrow();
     }
 
     private static CommandLineCost once(String title, List<String> command) {
-        long beginMicros = ProcessStats.endedChildrenMicros();
-        long beginNanos = System.nanoTime();
+        long beginMicros = ProcessStats.exitedChildrenMicros();
+        long startNanos = System.nanoTime();
         try {
             int exit = new ProcessBuilder(command)
                     .redirectOutput(Redirect.DISCARD)
@@ -57,7 +57,7 @@ public record CommandLineCost(String command, double seconds, double cpuSeconds)
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted.", e);
         }
-        double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        return new CommandLineCost(title, seconds, (ProcessStats.endedChildrenMicros() - beginMicros) / 1e6);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        return new CommandLineCost(title, seconds, (ProcessStats.exitedChildrenMicros() - beginMicros) / 1e6);
     }
 }

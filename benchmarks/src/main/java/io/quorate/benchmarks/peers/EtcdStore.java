@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 final class EtcdStore {
     private static final Program ETCD = new Program("etcd", "etcd", "etcd-server");
     private static final int MEMBERS = 3;
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final long QUOTA_BYTES = 8L << 30;
 
     private EtcdStore() {}
@@ -37,13 +37,13 @@ final class EtcdStore {
         }
         for (int member = 0; member < MEMBERS; member++) {
             String health = url(port + member) + "/health";
-            processes.get(member).await(READY_LIMIT, () -> Probe.http(health).contains("true"));
+            processes.get(member).await(READY_TIMEOUT, () -> Probe.http(health).contains("true"));
         }
-        Routing spread = Routing.any(IntStream.range(port, port + MEMBERS)
+        Routing routing = Routing.any(IntStream.range(port, port + MEMBERS)
                 .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
                 .toList());
-        WireFactory wires = places -> new EtcdWire(workspace.content(), places);
-        return new PeerStore(ETCD.text(), processes, LoadGenerator.over(spread, wires, workspace.keys()));
+        WireFactory wires = slots -> new EtcdWire(workspace.content(), slots);
+        return new PeerStore(ETCD.text(), processes, LoadGenerator.over(routing, wires, workspace.keys()));
     }
 
     private static String url(int port) {

@@ -14,27 +14,27 @@ public final class IdleBenchmark {
     private IdleBenchmark() {}
 
     /** Starts a cluster and measures it while idle. */
-    public static Idle watch(Workspace workspace, int workers, Duration quiet, Duration watched) {
+    public static Idle measure(Workspace workspace, int workers, Duration settling, Duration measured) {
         try (QuorateStore cluster = new QuorateStore(workspace, workers, StoreKind.PROCESSES)) {
-            return watch(cluster, quiet, watched);
+            return measure(cluster, settling, measured);
         }
     }
 
-    /** Measures a running cluster after it has been idle for {@code quiet}. */
-    public static Idle watch(QuorateStore cluster, Duration quiet, Duration watched) {
+    /** Measures a running cluster after it has been idle for {@code settling}. */
+    public static Idle measure(QuorateStore cluster, Duration settling, Duration measured) {
         List<ProcessHandle> processes = cluster.processes();
-        Pause.millis(quiet.toMillis());
+        Pause.millis(settling.toMillis());
         long[] before = cpuMicros(processes);
-        long beginNanos = System.nanoTime();
-        Pause.millis(watched.toMillis());
+        long startNanos = System.nanoTime();
+        Pause.millis(measured.toMillis());
         long[] after = cpuMicros(processes);
-        double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        List<Idle.ProcessUsage> parts = new ArrayList<>();
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        List<Idle.ProcessUsage> usages = new ArrayList<>();
         for (int i = 0; i < after.length; i++) {
             double percent = 100 * (after[i] - before[i]) / MICROS_PER_SECOND / seconds;
-            parts.add(part(processes.get(i), percent));
+            usages.add(usageOf(processes.get(i), percent));
         }
-        return new Idle(cluster.workers(), quiet.toMillis() / 1e3, seconds, parts);
+        return new Idle(cluster.workers(), settling.toMillis() / 1e3, seconds, usages);
     }
 
     private static long[] cpuMicros(List<ProcessHandle> processes) {
@@ -43,10 +43,10 @@ public final class IdleBenchmark {
                 .toArray();
     }
 
-    private static Idle.ProcessUsage part(ProcessHandle process, double percent) {
-        List<String> words = Arrays.asList(process.info().arguments().orElseGet(() -> new String[0]));
+    private static Idle.ProcessUsage usageOf(ProcessHandle process, double percent) {
+        List<String> arguments = Arrays.asList(process.info().arguments().orElseGet(() -> new String[0]));
         for (String role : List.of("worker", "controller")) {
-            if (words.contains(role)) {
+            if (arguments.contains(role)) {
                 return new Idle.ProcessUsage(role, true, percent);
             }
         }

@@ -20,12 +20,12 @@ public final class InterleavedRounds {
     private static final Timing NEW_LOAD = new Timing(Duration.ZERO, Duration.ofSeconds(5), 0);
 
     private final Stores stores;
-    private final Consumer<Measurement> heard;
+    private final Consumer<Measurement> onMeasurement;
 
-    /** @param heard receives each measurement */
-    public InterleavedRounds(Stores stores, Consumer<Measurement> heard) {
+    /** @param onMeasurement receives each measurement */
+    public InterleavedRounds(Stores stores, Consumer<Measurement> onMeasurement) {
         this.stores = stores;
-        this.heard = heard;
+        this.onMeasurement = onMeasurement;
     }
 
     /**
@@ -40,7 +40,7 @@ public final class InterleavedRounds {
         for (int round = 1; round <= rounds; round++) {
             for (Series one : series) {
                 Measurement measurement = measure(one, round, new Timing(SHORT_WARM_UP, measured, 0));
-                heard.accept(measurement);
+                onMeasurement.accept(measurement);
                 all.add(measurement);
             }
         }
@@ -54,12 +54,12 @@ public final class InterleavedRounds {
         LoadResult result = generator.run(one.load(), timing, cost);
         long memoryBytes = cost.memoryBytes();
         if (one.load().kind().writes()) {
-            ReadBackResult findings = generator.readBack();
-            if (findings.lost() > 0) {
-                throw new LostWriteException(one.subject().title() + ": " + findings.text());
+            ReadBackResult readBack = generator.readBack();
+            if (readBack.lost() > 0) {
+                throw new LostWriteException(one.subject().title() + ": " + readBack.text());
             }
         }
-        cost.awaitQuiet();
+        cost.awaitIdle();
         return new Measurement(
                 one, round, result, cost.micros() / (double) Math.max(1, result.operations()), memoryBytes);
     }

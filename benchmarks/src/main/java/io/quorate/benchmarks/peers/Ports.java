@@ -18,14 +18,14 @@ public final class Ports {
      * Reserves consecutive free ports and returns the first. No port is returned twice.
      *
      * @param count 1 to 20
-     * @param neighbours offsets at which the same number of ports must also be free
+     * @param offsets offsets at which the same number of ports must also be free
      */
-    public int take(int count, int... neighbours) {
+    public int take(int count, int... offsets) {
         while (next <= LAST) {
             int candidate = next;
             next += STEP;
             if (areFree(candidate, count)
-                    && IntStream.of(neighbours).allMatch(distance -> areFree(candidate + distance, count))) {
+                    && IntStream.of(offsets).allMatch(distance -> areFree(candidate + distance, count))) {
                 return candidate;
             }
         }

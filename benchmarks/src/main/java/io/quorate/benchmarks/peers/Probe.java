@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 
 /** Readiness probes for a starting server. A failed probe returns an empty string. */
 final class Probe {
-    private static final int LIMIT_MILLIS = 2_000;
-    private static final int MAX_ANSWER_BYTES = 8 << 10;
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int MAX_RESPONSE_BYTES = 8 << 10;
 
     private Probe() {}
 
@@ -20,10 +20,10 @@ final class Probe {
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(address).toURL().openConnection();
-            connection.setConnectTimeout(LIMIT_MILLIS);
-            connection.setReadTimeout(LIMIT_MILLIS);
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
             try (InputStream response = connection.getInputStream()) {
-                return new String(response.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
+                return new String(response.readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8);
             }
         } catch (IOException notYet) {
             return "";
@@ -33,10 +33,10 @@ final class Probe {
     /** Sends an inline command to a Redis server and returns the start of the reply. */
     static String redis(int port, String command) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), LIMIT_MILLIS);
-            socket.setSoTimeout(LIMIT_MILLIS);
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            byte[] response = new byte[MAX_ANSWER_BYTES];
+            byte[] response = new byte[MAX_RESPONSE_BYTES];
             int length = socket.getInputStream().read(response);
             return new String(response, 0, Math.max(0, length), StandardCharsets.UTF_8);
         } catch (IOException notYet) {

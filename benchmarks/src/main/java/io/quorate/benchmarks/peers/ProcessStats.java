@@ -23,7 +23,7 @@ public final class ProcessStats {
     }
 
     /** Returns the CPU microseconds of this process's exited children. */
-    static long endedChildrenMicros() {
+    static long exitedChildrenMicros() {
         return cpuMicros(text(ProcessHandle.current().pid(), "stat"), CHILDREN_TIME);
     }
 

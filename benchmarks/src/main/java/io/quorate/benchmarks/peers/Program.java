@@ -34,8 +34,8 @@ record Program(String title, String name, String debianPackage) {
     }
 
     private Optional<Path> found() {
-        String directorys = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        return Arrays.stream(directorys.split(File.pathSeparator))
+        String directories = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
+        return Arrays.stream(directories.split(File.pathSeparator))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
                 .findFirst();

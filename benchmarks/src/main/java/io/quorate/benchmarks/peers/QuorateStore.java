@@ -26,7 +26,7 @@ public final class QuorateStore implements Store {
     private static final String JVM_DEFAULTS = "-XX:MaxInlineLevel=15 -XX:InlineSmallCode=2500 -XX:FreqInlineSize=325 ";
 
     /** Thousands of partitions take a while to start. */
-    private static final Duration READY_LIMIT = Duration.ofMinutes(5);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
     private static final int MAX_WORKERS = 18;
 
@@ -43,7 +43,7 @@ public final class QuorateStore implements Store {
     private final Path data;
     private final LoadGenerator generator;
     private ServerProcess process;
-    private long startNanos;
+    private long startupNanos;
 
     /**
      * Starts a cluster and waits until it is ready.
@@ -67,10 +67,10 @@ public final class QuorateStore implements Store {
     }
 
     private ServerProcess start() {
-        long beginNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         ServerProcess started = workspace.start("quorate", command());
-        started.await(READY_LIMIT, () -> started.output().contains("\"event\":\"ready\""));
-        startNanos = System.nanoTime() - beginNanos;
+        started.await(READY_TIMEOUT, () -> started.output().contains("\"event\":\"ready\""));
+        startupNanos = System.nanoTime() - startNanos;
         return started;
     }
 
@@ -81,16 +81,16 @@ public final class QuorateStore implements Store {
     }
 
     /** Runs a {@code quorate} command against the cluster and waits for it to succeed. */
-    public void run(Duration limit, String... words) {
+    public void run(Duration timeout, String... arguments) {
         List<String> command = new ArrayList<>(List.of(script().toString()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         command.add("--controller=" + controller());
-        workspace.start(words[0], command).awaitSuccess(limit);
+        workspace.start(arguments[0], command).awaitSuccess(timeout);
     }
 
     /** Returns the time from the last start until every key was served. */
     public Duration startTime() {
-        return Duration.ofNanos(startNanos);
+        return Duration.ofNanos(startupNanos);
     }
 
     /** Returns the cluster directory, which has one subdirectory per node. */
@@ -147,7 +147,7 @@ public final class QuorateStore implements Store {
     }
 
     private WireFactory redis() {
-        return places -> new RedisWire(workspace.content(), Wait.NOTHING);
+        return slots -> new RedisWire(workspace.content(), Wait.NOTHING);
     }
 
     private Routing any(int portOffset) {
@@ -175,18 +175,18 @@ public final class QuorateStore implements Store {
 
     /** Returns a generator that connects to the workers that currently respond. */
     public LoadGenerator throughLiveWorkers() {
-        IntStream living = IntStream.rangeClosed(1, workers)
+        IntStream live = IntStream.rangeClosed(1, workers)
                 .filter(worker ->
                         Probe.redis(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
-        return generator.withRouting(some(living, REDIS_OFFSET), redis());
+        return generator.withRouting(some(live, REDIS_OFFSET), redis());
     }
 
     @Override
     public LoadGenerator generator(Subject subject) {
         return switch (subject) {
             case LEADER ->
-                generator.withRouting(LeaderMap.spread(controller(), REDIS_OFFSET, workspace.keys()), redis());
-            case HTTP -> generator.withRouting(any(0), places -> new HttpWire(workspace.content()));
+                generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
+            case HTTP -> generator.withRouting(any(0), slots -> new HttpWire(workspace.content()));
             case QUORATE, PROCESSES, TUNED, ETCD, REDIS -> generator;
         };
     }

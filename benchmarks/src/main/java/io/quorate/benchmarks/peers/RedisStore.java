@@ -21,7 +21,7 @@ final class RedisStore {
             new Program("Valkey", "valkey-server", "valkey-server"));
     private static final Version FIRST_WITH_WAITAOF = Version.parse("7.2");
     private static final int REPLICAS = 2;
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     private RedisStore() {}
 
@@ -36,10 +36,10 @@ final class RedisStore {
         for (int server = 0; server <= REPLICAS; server++) {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
         }
-        processes.getFirst().await(READY_LIMIT, () -> replicasOnline(port) == REPLICAS);
-        Routing spread = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        WireFactory wires = places -> new RedisWire(workspace.content(), wait);
-        return new PeerStore(version(program, wait), processes, LoadGenerator.over(spread, wires, workspace.keys()));
+        processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == REPLICAS);
+        Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        WireFactory wires = slots -> new RedisWire(workspace.content(), wait);
+        return new PeerStore(version(program, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
     }
 
     private static boolean hasWaitAof(Program program) {

@@ -12,7 +12,7 @@ public final class ResourceUsage implements MeasurementListener {
     private static final int MAX_POLLS = 25;
 
     /** Servers that use less than a tenth of a core count as idle. */
-    private static final long QUIET_MICROS = POLL_MILLIS * 1_000 / 10;
+    private static final long IDLE_MICROS = POLL_MILLIS * 1_000 / 10;
 
     private final List<ProcessHandle> processes;
     private long beginMicros;
@@ -51,11 +51,11 @@ public final class ResourceUsage implements MeasurementListener {
     }
 
     /** Waits up to five seconds for the servers to finish their background work. */
-    public void awaitQuiet() {
+    public void awaitIdle() {
         long before = cpuMicros();
         for (int i = 0; i < MAX_POLLS && Pause.millis(POLL_MILLIS); i++) {
             long now = cpuMicros();
-            if (now - before <= QUIET_MICROS) {
+            if (now - before <= IDLE_MICROS) {
                 return;
             }
             before = now;

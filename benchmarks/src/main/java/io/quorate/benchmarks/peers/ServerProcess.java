@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** A server process started by the benchmark, and its descendants. */
 final class ServerProcess implements AutoCloseable {
-    private static final Duration END_LIMIT = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 50;
 
     private final String name;
@@ -48,23 +48,23 @@ final class ServerProcess implements AutoCloseable {
      *
      * @throws IllegalStateException if it exits or the timeout expires
      */
-    void await(Duration limit, BooleanSupplier ready) {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+    void await(Duration timeout, BooleanSupplier ready) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!ready.getAsBoolean()) {
             if (!process.isAlive()) {
                 throw new IllegalStateException("%s exited: %s".formatted(name, lastLine()));
             }
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
                 throw new IllegalStateException(
-                        "%s is not ready after %d s: %s".formatted(name, limit.toSeconds(), lastLine()));
+                        "%s is not ready after %d s: %s".formatted(name, timeout.toSeconds(), lastLine()));
             }
         }
     }
 
     /** Waits for a successful exit, and throws {@link IllegalStateException} otherwise. */
-    void awaitSuccess(Duration limit) {
+    void awaitSuccess(Duration timeout) {
         process.onExit()
-                .completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(process, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (process.isAlive() || process.exitValue() != 0) {
             throw new IllegalStateException("%s failed: %s".formatted(name, lastLine()));
@@ -95,7 +95,7 @@ final class ServerProcess implements AutoCloseable {
         List<ProcessHandle> own = processes();
         process.destroy();
         try {
-            if (!process.waitFor(END_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

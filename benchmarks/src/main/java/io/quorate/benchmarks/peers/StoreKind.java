@@ -23,7 +23,7 @@ public enum StoreKind {
     }
 
     /** Whether each node is a separate process. Such stores are compared only with each other. */
-    public boolean isOfProcesses() {
+    public boolean isMultiProcess() {
         return this == PROCESSES || this == TUNED;
     }
 

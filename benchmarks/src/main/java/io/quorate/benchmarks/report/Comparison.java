@@ -44,10 +44,10 @@ public record Comparison(Series ours, Series theirs, boolean isThroughput) {
     }
 
     /** Returns the series needed for the selected comparisons, grouped by workload. */
-    public static List<Series> series(Predicate<Series> wanted) {
+    public static List<Series> series(Predicate<Series> selected) {
         List<Series> all = ALL.stream()
-                .filter(claim -> wanted.test(claim.ours) && wanted.test(claim.theirs))
-                .flatMap(claim -> Stream.of(claim.ours, claim.theirs))
+                .filter(comparison -> selected.test(comparison.ours) && selected.test(comparison.theirs))
+                .flatMap(comparison -> Stream.of(comparison.ours, comparison.theirs))
                 .distinct()
                 .toList();
         return all.stream()

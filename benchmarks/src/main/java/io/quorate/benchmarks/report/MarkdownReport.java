@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Formats the results of {@code bench peers} as Markdown tables. */
 public record MarkdownReport(
-        RunDescription facts,
+        RunDescription description,
         List<Measurement> measurements,
         List<FirstMinute> firstMinutes,
         List<CommandLineCost> commandLine) {
@@ -28,14 +28,14 @@ public record MarkdownReport(
                 Locale.ROOT,
                 "Measured on %s with `%s`.%n%n- Machine: %s%n%s- %,d keys of 16 bytes, values of %d bytes%n- %d rounds of %.0f s;"
                         + " values are medians, and ranges are the minimum and maximum%n%n",
-                facts.day(),
-                facts.command(),
-                facts.machine(),
-                facts.versions().stream().map("- %s%n"::formatted).collect(Collectors.joining()),
-                facts.keys(),
-                facts.valueBytes(),
-                facts.rounds(),
-                facts.seconds());
+                description.day(),
+                description.command(),
+                description.machine(),
+                description.versions().stream().map("- %s%n"::formatted).collect(Collectors.joining()),
+                description.keys(),
+                description.valueBytes(),
+                description.rounds(),
+                description.seconds());
         return head + ratios() + throughput() + startup() + warmUp() + commands();
     }
 
@@ -153,8 +153,8 @@ public record MarkdownReport(
         return measurements.stream().filter(one -> one.series().equals(series)).toList();
     }
 
-    private Summary summary(Series series, ToDoubleFunction<Measurement> figure) {
+    private Summary summary(Series series, ToDoubleFunction<Measurement> metric) {
         return Summary.of(
-                of(series).stream().map(one -> figure.applyAsDouble(one)).toList());
+                of(series).stream().map(one -> metric.applyAsDouble(one)).toList());
     }
 }

@@ -11,17 +11,17 @@ public final class ReportFile {
     static final String BEGIN = "<!-- begin of what 'quorate bench peers --report' writes -->";
     static final String END = "<!-- end of what 'quorate bench peers --report' writes -->";
 
-    private final Path page;
+    private final Path file;
 
-    public ReportFile(Path page) {
-        this.page = page.toAbsolutePath().normalize();
+    public ReportFile(Path file) {
+        this.file = file.toAbsolutePath().normalize();
     }
 
     /** Replaces the generated region with the report. */
     public void write(MarkdownReport report) {
         try {
-            String before = Files.exists(page) ? Files.readString(page, StandardCharsets.UTF_8) : "";
-            Files.writeString(page, replaced(before, report.text()), StandardCharsets.UTF_8);
+            String before = Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
+            Files.writeString(file, replaced(before, report.text()), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,7 +24,7 @@ public final class Content {
 
     // Values are taken from different offsets of a long random text, so that block compression finds no repetition
     // between neighboring values.
-    private static final int PLACES_BITS = 20;
+    private static final int OFFSET_BITS = 20;
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
     private static final byte[] LETTERS =
             "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_".getBytes(StandardCharsets.US_ASCII);
@@ -36,7 +36,7 @@ public final class Content {
     public Content(int valueBytes) {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
         restBytes = valueBytes - STAMP_BYTES;
-        text = new byte[(1 << PLACES_BITS) + restBytes];
+        text = new byte[(1 << OFFSET_BITS) + restBytes];
         for (int i = 0; i < text.length; i++) {
             text[i] = LETTERS[random.nextInt(LETTERS.length)];
         }
@@ -71,7 +71,7 @@ public final class Content {
         for (int shift = Long.SIZE - 4; shift >= 0; shift -= 4) {
             out.put(HEXADECIMAL[(int) (stamp >>> shift) & 0xF]);
         }
-        out.put(text, (int) ((stamp * SPREAD) >>> (Long.SIZE - PLACES_BITS)), restBytes);
+        out.put(text, (int) ((stamp * SPREAD) >>> (Long.SIZE - OFFSET_BITS)), restBytes);
     }
 
     /** Returns the stamp of the value at {@code begin}, or {@link #NO_STAMP}. */

@@ -36,7 +36,7 @@ public final class EtcdWire implements Wire {
     private final long[] stamps;
     private long written;
     private long windowBytes = INITIAL_WINDOW;
-    private long takenBytes;
+    private long consumedBytes;
 
     /** @param slots a power of two; the numbers of requests in flight are distinct modulo this value */
     public EtcdWire(Content content, int slots) {
@@ -120,7 +120,7 @@ public final class EtcdWire implements Wire {
 
     /** Writes the HEADERS frame and the start of the DATA frame, and returns the offset of the DATA frame. */
     private int begin(ByteBuffer out, boolean isRead) {
-        reads[place(written)] = isRead;
+        reads[slot(written)] = isRead;
         int begin = out.position();
         frame(out, 0, HEADERS, END_HEADERS, stream());
         if (isRead) {
@@ -140,9 +140,9 @@ public final class EtcdWire implements Wire {
         length(out, begin, bytes);
         out.putInt(begin + FRAME_HEADER_BYTES + 1, bytes - PREFIX_BYTES);
         windowBytes -= bytes;
-        int place = place(written++);
-        receivedBytes[place] = 0;
-        stamps[place] = Content.NO_STAMP;
+        int slot = slot(written++);
+        receivedBytes[slot] = 0;
+        stamps[slot] = Content.NO_STAMP;
     }
 
     private static void frame(ByteBuffer out, int length, int type, int flags, int stream) {
@@ -154,7 +154,7 @@ public final class EtcdWire implements Wire {
         out.putShort(begin + 1, (short) bytes);
     }
 
-    private int place(long number) {
+    private int slot(long number) {
         return (int) number & (receivedBytes.length - 1);
     }
 
@@ -178,10 +178,10 @@ public final class EtcdWire implements Wire {
         int number = stream >>> 1;
         int payload = begin + FRAME_HEADER_BYTES;
         switch (in.get(begin + 3)) {
-            case DATA -> data(in, payload, end, place(number), out);
+            case DATA -> data(in, payload, end, slot(number), out);
             case HEADERS -> {
                 if ((flags & END_STREAM) != 0) {
-                    ended(number, responses);
+                    onEndOfStream(number, responses);
                 }
             }
             case RESET -> responses.failed(number, "etcd reset the stream");
@@ -202,30 +202,30 @@ public final class EtcdWire implements Wire {
         }
     }
 
-    private void data(ByteBuffer in, int begin, int end, int place, ByteBuffer out) {
-        int before = receivedBytes[place];
-        receivedBytes[place] += end - begin;
+    private void data(ByteBuffer in, int begin, int end, int slot, ByteBuffer out) {
+        int before = receivedBytes[slot];
+        receivedBytes[slot] += end - begin;
         int message = begin + Math.max(0, PREFIX_BYTES - before);
-        if (reads[place] && before <= PREFIX_BYTES && message < end) {
-            stamps[place] = RangeResponse.stamp(in, message, end);
+        if (reads[slot] && before <= PREFIX_BYTES && message < end) {
+            stamps[slot] = RangeResponse.stamp(in, message, end);
         }
-        takenBytes += end - begin;
-        if (takenBytes > OWN_WINDOW / 2) {
+        consumedBytes += end - begin;
+        if (consumedBytes > OWN_WINDOW / 2) {
             frame(out, 4, WINDOW_UPDATE, 0, 0);
-            out.putInt((int) takenBytes);
-            takenBytes = 0;
+            out.putInt((int) consumedBytes);
+            consumedBytes = 0;
         }
     }
 
     /** An error response has no message, only a status in the trailers. */
-    private void ended(long number, ResponseListener responses) {
-        int place = place(number);
-        if (receivedBytes[place] < PREFIX_BYTES) {
+    private void onEndOfStream(long number, ResponseListener responses) {
+        int slot = slot(number);
+        if (receivedBytes[slot] < PREFIX_BYTES) {
             responses.failed(number, "etcd rejected the request");
-        } else if (stamps[place] == RangeResponse.NO_KEY) {
+        } else if (stamps[slot] == RangeResponse.NO_KEY) {
             responses.missing(number);
         } else {
-            responses.done(number, stamps[place]);
+            responses.done(number, stamps[slot]);
         }
     }
 }

@@ -16,7 +16,7 @@ public final class HttpWire implements Wire {
 
     private final Content content;
     private final byte[] putEnd;
-    private long answered;
+    private long completed;
     private int bodyBytes;
 
     public HttpWire(Content content) {
@@ -70,24 +70,24 @@ public final class HttpWire implements Wire {
             if (body < 0 || body + bodyBytes > in.limit()) {
                 return;
             }
-            answer(in, begin, body, responses);
+            onResponse(in, begin, body, responses);
             in.position(body + bodyBytes);
         }
     }
 
-    private void answer(ByteBuffer in, int begin, int body, ResponseListener responses) {
+    private void onResponse(ByteBuffer in, int begin, int body, ResponseListener responses) {
         int status = (in.get(begin + STATUS_AT) - '0') * 100
                 + (in.get(begin + STATUS_AT + 1) - '0') * 10
                 + in.get(begin + STATUS_AT + 2)
                 - '0';
         if (status / 100 == 2) {
-            responses.done(answered++, Content.stampAt(in, body, bodyBytes));
+            responses.done(completed++, Content.stampAt(in, body, bodyBytes));
         } else if (status == NOT_FOUND) {
-            responses.missing(answered++);
+            responses.missing(completed++);
         } else {
-            byte[] said = new byte[bodyBytes];
-            in.get(body, said);
-            responses.failed(answered++, status + " " + new String(said, StandardCharsets.UTF_8));
+            byte[] message = new byte[bodyBytes];
+            in.get(body, message);
+            responses.failed(completed++, status + " " + new String(message, StandardCharsets.UTF_8));
         }
     }
 

@@ -28,11 +28,11 @@ final class RangeResponse {
     }
 
     /** Returns the offset after the first occurrence of the field tag, or -1. */
-    private static int find(ByteBuffer in, int begin, int end, int wanted) {
+    private static int find(ByteBuffer in, int begin, int end, int fieldTag) {
         int at = begin;
         while (at < end) {
             int tag = in.get(at++);
-            if (tag == wanted) {
+            if (tag == fieldTag) {
                 return at;
             }
             int length = (tag & 7) == LENGTH_DELIMITED ? varint(in, at) : 0;

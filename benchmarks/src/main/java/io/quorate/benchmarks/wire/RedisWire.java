@@ -9,13 +9,13 @@ public final class RedisWire implements Wire {
     private static final byte[] SET = bytes("*3\r\n$3\r\nSET\r\n$16\r\n");
     private static final byte[] LINE_END = bytes("\r\n");
     private static final int OVERHEAD_BYTES = 128;
-    private static final int NOT_WHOLE = -1;
+    private static final int INCOMPLETE = -1;
 
     private final Content content;
     private final Wait wait;
     private final byte[] waiting;
     private final byte[] valueLength;
-    private long answered;
+    private long completed;
     private int lines;
 
     public RedisWire(Content content, Wait wait) {
@@ -66,7 +66,7 @@ public final class RedisWire implements Wire {
         while (in.hasRemaining()) {
             int begin = in.position();
             int lineEnd = lineEnd(in, begin);
-            if (lineEnd == NOT_WHOLE) {
+            if (lineEnd == INCOMPLETE) {
                 return;
             }
             int end = lineEnd;
@@ -87,18 +87,18 @@ public final class RedisWire implements Wire {
 
     private void value(ByteBuffer in, int begin, int length, ResponseListener responses) {
         if (length < 0) {
-            responses.missing(answered++);
+            responses.missing(completed++);
         } else {
-            responses.done(answered++, Content.stampAt(in, begin, length));
+            responses.done(completed++, Content.stampAt(in, begin, length));
         }
     }
 
     private void line(ByteBuffer in, int begin, int end, ResponseListener responses) {
         if (in.get(begin) == '-') {
-            refused(text(in, begin, end), responses);
-        } else if (++lines == wait.answerLines()) {
+            onError(text(in, begin, end), responses);
+        } else if (++lines == wait.replyLines()) {
             lines = 0;
-            responses.done(answered++, Content.NO_STAMP);
+            responses.done(completed++, Content.NO_STAMP);
         }
     }
 
@@ -106,11 +106,11 @@ public final class RedisWire implements Wire {
      * With a wait command, a rejected {@code SET} has a second reply that would be attributed to the next request, so
      * the run is aborted.
      */
-    private void refused(String why, ResponseListener responses) {
+    private void onError(String why, ResponseListener responses) {
         if (wait != Wait.NOTHING) {
             throw new IllegalStateException("Redis returned an error: " + why);
         }
-        responses.failed(answered++, why);
+        responses.failed(completed++, why);
     }
 
     private static String text(ByteBuffer in, int begin, int end) {
@@ -126,7 +126,7 @@ public final class RedisWire implements Wire {
                 return at + 1;
             }
         }
-        return NOT_WHOLE;
+        return INCOMPLETE;
     }
 
     private static int number(ByteBuffer in, int begin) {

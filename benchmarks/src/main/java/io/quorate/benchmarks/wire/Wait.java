@@ -11,11 +11,11 @@ public enum Wait {
     DISKS("WAITAOF 1 1 0", 4);
 
     private final String command;
-    private final int answerLines;
+    private final int replyLines;
 
-    Wait(String command, int answerLines) {
+    Wait(String command, int replyLines) {
         this.command = command;
-        this.answerLines = answerLines;
+        this.replyLines = replyLines;
     }
 
     public String command() {
@@ -32,7 +32,7 @@ public enum Wait {
     }
 
     /** Returns the number of reply lines per write, including those of the wait command. */
-    int answerLines() {
-        return answerLines;
+    int replyLines() {
+        return replyLines;
     }
 }

@@ -17,24 +17,24 @@ class ResultsTest {
         List<Outage> outages = DoubleStream.of(900, 300, 2_500, 400)
                 .mapToObj(millis -> new Outage(1, "w1", millis, 1_000))
                 .toList();
-        List<SummaryRow> goals = RecoverySummary.of(outages);
-        assertThat(goals).extracting(goal -> goal.measured().median()).containsExactly(0.4, 2.5);
-        assertThat(goals).extracting(SummaryRow::isReached).containsExactly(true, false);
+        List<SummaryRow> summaryRows = RecoverySummary.of(outages);
+        assertThat(summaryRows).extracting(goal -> goal.measured().median()).containsExactly(0.4, 2.5);
+        assertThat(summaryRows).extracting(SummaryRow::isReached).containsExactly(true, false);
     }
 
     @Test
     void transferSpeedIsInDecimalMegabytesPerSecond() {
-        TransferResult copying = new TransferResult(100, 2, result(10_000), result(25_000));
-        assertThat(copying.megabytesPerSecond()).isBetween(52.4, 52.5);
-        assertThat(copying.slowdown()).isEqualTo(2.5);
-        assertThat(RecoverySummary.of(copying)).allMatch(SummaryRow::isReached);
+        TransferResult transfer = new TransferResult(100, 2, result(10_000), result(25_000));
+        assertThat(transfer.megabytesPerSecond()).isBetween(52.4, 52.5);
+        assertThat(transfer.slowdown()).isEqualTo(2.5);
+        assertThat(RecoverySummary.of(transfer)).allMatch(SummaryRow::isReached);
     }
 
     @Test
     void eachNumberOfKeysIsARow() {
-        KeyCountResult figures = new KeyCountResult(
+        KeyCountResult results = new KeyCountResult(
                 1_000_000, 20, result(10_000), result(5_000), 3L << 20, 5L << 20, new Outage(0, "w1", 250, 1_500), 4);
-        assertThat(KeyCountResult.table(List.of(figures)))
+        assertThat(KeyCountResult.table(List.of(results)))
                 .endsWith(
                         "| 1,000,000 | 20.0 s | 100 | 10.0 ms | 100 | 5.0 ms | 3 MiB | 5 MiB | 0.25 s | 1.5 s | 4.0 s |");
     }

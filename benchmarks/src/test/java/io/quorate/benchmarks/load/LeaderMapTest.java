@@ -17,16 +17,16 @@ class LeaderMapTest {
 
     @Test
     void eachKeyGoesToTheLeaderOfItsPartition() {
-        Routing spread = LeaderMap.of(new JsonMapper().readTree(MAP), -1_000, 100);
-        assertThat(spread.groups())
+        Routing routing = LeaderMap.of(new JsonMapper().readTree(MAP), -1_000, 100);
+        assertThat(routing.groups())
                 .extracting(group -> group.address().toString())
                 .containsExactly("/127.0.0.1:7001", "/127.0.0.1:7002");
-        assertThat(spread.groups())
+        assertThat(routing.groups())
                 .flatExtracting(Routing.Group::keys)
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, 100).boxed().toList());
-        assertThat(spread.group(0).keys()).hasSizeBetween(30, 70);
-        assertThat(spread.group(2)).isEqualTo(spread.group(0));
+        assertThat(routing.group(0).keys()).hasSizeBetween(30, 70);
+        assertThat(routing.group(2)).isEqualTo(routing.group(0));
     }
 
     @Test

@@ -32,9 +32,9 @@ class LoadGeneratorTest {
                 assertThat(result.refused()).as(load).isZero();
                 assertThat(result.latency().p50()).as(load).isPositive();
             }
-            ReadBackResult findings = generator.readBack();
-            assertThat(findings.lost()).as(findings.text()).isZero();
-            assertThat(findings.read()).isGreaterThanOrEqualTo(KEYS);
+            ReadBackResult result = generator.readBack();
+            assertThat(result.lost()).as(result.text()).isZero();
+            assertThat(result.read()).isGreaterThanOrEqualTo(KEYS);
         }
     }
 
@@ -79,9 +79,9 @@ class LoadGeneratorTest {
         try (LoopbackStore store = LoopbackStore.forgetting("key-000000000042")) {
             LoadGenerator generator = generator(store.address());
             generator.fill();
-            ReadBackResult findings = generator.readBack();
-            assertThat(findings.lost()).isOne();
-            assertThat(findings.text()).startsWith("LOST").contains("key 42").contains("found nothing");
+            ReadBackResult result = generator.readBack();
+            assertThat(result.lost()).isOne();
+            assertThat(result.text()).startsWith("LOST").contains("key 42").contains("found nothing");
         }
     }
 
@@ -103,6 +103,6 @@ class LoadGeneratorTest {
     }
 
     private static LoadGenerator generator(InetSocketAddress address) {
-        return LoadGenerator.over(Routing.any(List.of(address)), places -> new RedisWire(CONTENT, Wait.NOTHING), KEYS);
+        return LoadGenerator.over(Routing.any(List.of(address)), slots -> new RedisWire(CONTENT, Wait.NOTHING), KEYS);
     }
 }

@@ -11,19 +11,19 @@ class RequestScheduleTest {
 
     @Test
     void anOpenLoopCountsFromTheIntendedTimes() {
-        RequestSchedule pace = new RequestSchedule(1_000, 5 * MILLI);
-        assertThat(pace.isDue(4 * MILLI)).isFalse();
-        assertThat(pace.take(9 * MILLI)).isEqualTo(5 * MILLI);
-        assertThat(pace.take(9 * MILLI)).isEqualTo(6 * MILLI);
-        assertThat(pace.overdue(9 * MILLI)).isEqualTo(2);
-        assertThat(pace.isDue(6 * MILLI)).isFalse();
+        RequestSchedule schedule = new RequestSchedule(1_000, 5 * MILLI);
+        assertThat(schedule.isDue(4 * MILLI)).isFalse();
+        assertThat(schedule.take(9 * MILLI)).isEqualTo(5 * MILLI);
+        assertThat(schedule.take(9 * MILLI)).isEqualTo(6 * MILLI);
+        assertThat(schedule.overdue(9 * MILLI)).isEqualTo(2);
+        assertThat(schedule.isDue(6 * MILLI)).isFalse();
     }
 
     @Test
     void aClosedLoopIsAlwaysDueAndCountsFromNow() {
-        RequestSchedule pace = new RequestSchedule(0, 0);
-        assertThat(pace.isDue(1)).isTrue();
-        assertThat(pace.take(42)).isEqualTo(42);
-        assertThat(pace.overdue(1_000 * MILLI)).isZero();
+        RequestSchedule schedule = new RequestSchedule(0, 0);
+        assertThat(schedule.isDue(1)).isTrue();
+        assertThat(schedule.take(42)).isEqualTo(42);
+        assertThat(schedule.overdue(1_000 * MILLI)).isZero();
     }
 }

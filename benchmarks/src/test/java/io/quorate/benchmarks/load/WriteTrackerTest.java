@@ -7,37 +7,37 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(10)
 class WriteTrackerTest {
-    private final WriteTracker ledger = new WriteTracker(1, 1);
+    private final WriteTracker tracker = new WriteTracker(1, 1);
 
     @Test
     void anAcknowledgedWriteMustBeReadable() {
         Request first = begun();
-        assertThat(ledger.oldest(0)).isZero();
-        ledger.acknowledged(first);
-        assertThat(ledger.oldest(0)).isEqualTo(first.stamp);
+        assertThat(tracker.oldest(0)).isZero();
+        tracker.acknowledged(first);
+        assertThat(tracker.oldest(0)).isEqualTo(first.stamp);
         Request second = begun();
-        ledger.acknowledged(second);
-        assertThat(ledger.oldest(0)).isEqualTo(second.stamp);
+        tracker.acknowledged(second);
+        assertThat(tracker.oldest(0)).isEqualTo(second.stamp);
     }
 
     @Test
     void writesThatOverlapMayTakeEffectInAnyOrder() {
         Request first = begun();
         Request second = begun();
-        ledger.acknowledged(second);
-        ledger.acknowledged(first);
-        assertThat(ledger.oldest(0)).isEqualTo(first.stamp);
+        tracker.acknowledged(second);
+        tracker.acknowledged(first);
+        assertThat(tracker.oldest(0)).isEqualTo(first.stamp);
         Request third = begun();
-        ledger.acknowledged(third);
-        assertThat(ledger.oldest(0)).isEqualTo(third.stamp);
+        tracker.acknowledged(third);
+        assertThat(tracker.oldest(0)).isEqualTo(third.stamp);
     }
 
     @Test
     void aWriteWithAnUnknownOutcomeMayTakeEffectLater() {
         Request unknown = begun();
         Request later = begun();
-        ledger.acknowledged(later);
-        assertThat(ledger.oldest(0)).isEqualTo(unknown.stamp);
+        tracker.acknowledged(later);
+        assertThat(tracker.oldest(0)).isEqualTo(unknown.stamp);
     }
 
     @Test
@@ -51,15 +51,15 @@ class WriteTrackerTest {
 
     @Test
     void keysCanBeInserted() {
-        assertThat(ledger.insert()).isEqualTo(1);
-        assertThat(ledger.insert()).isEqualTo(2);
-        assertThat(ledger.keys()).isEqualTo(3);
-        assertThat(ledger.oldest(2)).isZero();
+        assertThat(tracker.insert()).isEqualTo(1);
+        assertThat(tracker.insert()).isEqualTo(2);
+        assertThat(tracker.keys()).isEqualTo(3);
+        assertThat(tracker.oldest(2)).isZero();
     }
 
     private Request begun() {
         Request request = new Request();
-        ledger.started(request);
+        tracker.started(request);
         return request;
     }
 }

@@ -23,7 +23,7 @@ class ComparisonTest {
 
     private static List<Summary> ratios(List<Measurement> measurements) {
         return Comparison.ALL.stream()
-                .flatMap(claim -> claim.ratio(measurements).stream())
+                .flatMap(comparison -> comparison.ratio(measurements).stream())
                 .toList();
     }
 

@@ -72,8 +72,8 @@ public final class CommittedLog {
                 idempotencyRecords.remove(stateKey);
                 record(index, stateKey, Optional.empty());
             }
-            case Change.RecordOutcome remember -> {
-                StateKey stateKey = new StateKey(Space.IDEMPOTENCY, remember.id());
+            case Change.RecordOutcome recorded -> {
+                StateKey stateKey = new StateKey(Space.IDEMPOTENCY, recorded.id());
                 if (!idempotencyRecords.add(stateKey)) {
                     throw new Violation(
                             Invariant.REPEATED_IS_DONE_ONCE,
@@ -84,10 +84,10 @@ public final class CommittedLog {
                                             versions(stateKey).lastKey(),
                                             index));
                 }
-                if (!executed.add(remember.id())) {
-                    reexecuted(remember.id(), versions(stateKey).firstKey(), index);
+                if (!executed.add(recorded.id())) {
+                    reexecuted(recorded.id(), versions(stateKey).firstKey(), index);
                 }
-                record(index, stateKey, Optional.of(remember.record()));
+                record(index, stateKey, Optional.of(recorded.record()));
             }
             case Change.RenewSession renew -> {
                 StateKey stateKey = new StateKey(Space.IDEMPOTENCY, renew.id());
@@ -133,7 +133,7 @@ public final class CommittedLog {
         }
         Set<Long> known = session(before.get()).outcomes().keySet();
         for (long sequence : session(renewed).outcomes().keySet()) {
-            if (!known.contains(sequence) && !executed.add(WriteIds.numbered(session.key(), sequence))) {
+            if (!known.contains(sequence) && !executed.add(WriteIds.sessionWriteId(session.key(), sequence))) {
                 throw new Violation(
                         Invariant.REPEATED_IS_DONE_ONCE,
                         "partition %d: sequence number %d of session %s is executed again at %d"

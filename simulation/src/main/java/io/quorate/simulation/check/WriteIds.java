@@ -15,11 +15,12 @@ public final class WriteIds {
     public static Optional<Bytes> of(WriteRequest request) {
         return request.name().map(name -> switch (name) {
             case IdempotencyKey key -> key.id();
-            case SessionSequence numbered -> numbered(IdempotencyIds.of(numbered), numbered.sequence());
+            case SessionSequence sessionWriteId ->
+                sessionWriteId(IdempotencyIds.of(sessionWriteId), sessionWriteId.sequence());
         });
     }
 
-    static Bytes numbered(Bytes session, long sequence) {
+    static Bytes sessionWriteId(Bytes session, long sequence) {
         return Bytes.wrap(ByteBuffer.allocate(session.length() + Long.BYTES)
                 .put(session.asBuffer())
                 .putLong(sequence)

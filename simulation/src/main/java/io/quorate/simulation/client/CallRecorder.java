@@ -95,7 +95,7 @@ public final class CallRecorder {
         return new Result.ReadValue(found.map(record -> text(record.value())), found.map(Record::revision));
     }
 
-    void unanswered(PendingCall pending) {
+    void recordPending(PendingCall pending) {
         written(pending, new Outcome.Unknown("no response"), Operation.NEVER);
     }
 
@@ -170,8 +170,8 @@ public final class CallRecorder {
         History history = new History(operations.stream()
                 .filter(operation -> !excluded.contains(operation.key()))
                 .toList());
-        if (CHECKER.check(history) instanceof Verdict.NotLinearizable not) {
-            throw new Violation(Invariant.LINEARIZABLE, String.join("; ", not.explanation()));
+        if (CHECKER.check(history) instanceof Verdict.NotLinearizable violation) {
+            throw new Violation(Invariant.LINEARIZABLE, String.join("; ", violation.explanation()));
         }
     }
 }

@@ -235,7 +235,7 @@ public final class Clients {
             served++;
         }
         responses.read(call, outcome);
-        reads.answered(call, outcome);
+        reads.onResponse(call, outcome);
         recorder.read(call, outcome, cluster.time.nanos());
     }
 
@@ -255,7 +255,7 @@ public final class Clients {
                 throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + call);
             }
             if (!retries.isDuplicate(call)) {
-                recorder.unanswered(call);
+                recorder.recordPending(call);
             }
         });
         scans.check(TIMEOUT_NANOS + GRACE_NANOS);

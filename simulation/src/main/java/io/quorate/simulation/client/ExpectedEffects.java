@@ -64,7 +64,7 @@ final class ExpectedEffects {
     private static boolean isIdempotencyRecordOf(Change change, WriteName name) {
         return switch (name) {
             case IdempotencyKey key ->
-                change instanceof Change.RecordOutcome remember && remember.id().equals(key.id());
+                change instanceof Change.RecordOutcome outcome && outcome.id().equals(key.id());
             case SessionSequence numbered ->
                 change instanceof Change.RenewSession renew
                         && renew.id().equals(IdempotencyIds.of(numbered))

@@ -71,7 +71,7 @@ public final class ReadCalls {
         return last == null ? Revision.NONE : last.getValue();
     }
 
-    public void answered(PendingCall call, ReadOutcome outcome) {
+    public void onResponse(PendingCall call, ReadOutcome outcome) {
         outcome.answeredBy().ifPresent(served -> check(call, served));
         if (outcome instanceof ReadOutcome.NotServed(Problem problem, String detail)
                 && problem == Problem.BAD_REQUEST) {

@@ -94,9 +94,10 @@ final class ScanCalls {
         }
         switch (outcome) {
             case ScanOutcome.Page page -> check(scan, page);
-            case ScanOutcome.NotServed not -> {
+            case ScanOutcome.NotServed failure -> {
                 if (scan.faultFree()) {
-                    throw new Violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, not));
+                    throw new Violation(
+                            Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, failure));
                 }
             }
         }

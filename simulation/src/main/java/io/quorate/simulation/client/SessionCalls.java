@@ -28,7 +28,7 @@ final class SessionCalls {
         final long sentNanos;
         Optional<Session> session = Optional.empty();
         long last;
-        final TreeSet<Long> unanswered = new TreeSet<>();
+        final TreeSet<Long> inFlight = new TreeSet<>();
 
         Sequencer(long sentNanos) {
             this.sentNanos = sentNanos;
@@ -76,12 +76,12 @@ final class SessionCalls {
             return Optional.empty();
         }
         long sequence = sequencer.last + 1;
-        long lowest = sequencer.unanswered.isEmpty() ? sequence : sequencer.unanswered.first();
+        long lowest = sequencer.inFlight.isEmpty() ? sequence : sequencer.inFlight.first();
         if (!SessionSequence.isValid(sequence, lowest)) {
             return Optional.empty();
         }
         sequencer.last = sequence;
-        sequencer.unanswered.add(sequence);
+        sequencer.inFlight.add(sequence);
         return Optional.of(SessionSequence.of(sequencer.session.get(), sequence, lowest, content));
     }
 
@@ -89,10 +89,10 @@ final class SessionCalls {
     void onCompleted(PendingCall call, Outcome outcome) {
         call.write().flatMap(WriteRequest::name).ifPresent(name -> {
             Sequencer sequencer = current.get(call.partition());
-            if (name instanceof SessionSequence numbered
+            if (name instanceof SessionSequence sequenced
                     && sequencer != null
-                    && sequencer.session.filter(numbered.session()::equals).isPresent()) {
-                sequencer.unanswered.remove(numbered.sequence());
+                    && sequencer.session.filter(sequenced.session()::equals).isPresent()) {
+                sequencer.inFlight.remove(sequenced.sequence());
                 if (outcome instanceof Outcome.NotApplied(Problem problem, String _)
                         && problem == Problem.SESSION_ENDED) {
                     current.remove(call.partition());

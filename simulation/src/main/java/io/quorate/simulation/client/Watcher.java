@@ -148,17 +148,21 @@ final class Watcher {
         }
     }
 
-    private void deliver(ClusterWatch.Delivery given) {
+    private void deliver(ClusterWatch.Delivery delivery) {
         cluster.coverage().record(Coverage.RareEvent.CHANGE_WATCHED);
-        Optional<KeyChange> expected = next(given.partition(), Long.MAX_VALUE);
-        if (!expected.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(given.change())))) {
+        Optional<KeyChange> expected = next(delivery.partition(), Long.MAX_VALUE);
+        if (!expected.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(delivery.change())))) {
             throw new Violation(
                     Invariant.WATCH_IS_WHOLE,
                     "a watch of partition %d after %s received %s, but the log has %s"
-                            .formatted(given.partition(), delivered[given.partition()], given.change(), expected));
+                            .formatted(
+                                    delivery.partition(),
+                                    delivered[delivery.partition()],
+                                    delivery.change(),
+                                    expected));
         }
-        delivered[given.partition()] =
-                new Position(given.change().revision().index(), given.change().item());
+        delivered[delivery.partition()] = new Position(
+                delivery.change().revision().index(), delivery.change().item());
     }
 
     private static KeyChange withoutOffset(KeyChange change) {

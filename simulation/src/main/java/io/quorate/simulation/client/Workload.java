@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 /** Generates writes of every kind. Each kind has its own keys. */
 final class Workload {
     private static final int PLAIN = 9;
-    private static final int MOVED = 3;
-    private static final int COUNTED = 2;
-    private static final int COMPARED = 3;
-    private static final int BRIEF = 3;
-    private static final int PAIRED = 4;
-    private static final int ALL_KEYS = PLAIN + MOVED + COUNTED + COMPARED + BRIEF + PAIRED;
+    private static final int REPLICATED = 3;
+    private static final int COUNTERS = 2;
+    private static final int CONDITIONAL = 3;
+    private static final int EXPIRING = 3;
+    private static final int TAGGED = 4;
+    private static final int ALL_KEYS = PLAIN + REPLICATED + COUNTERS + CONDITIONAL + EXPIRING + TAGGED;
     private static final double IDEMPOTENT = 0.4;
     private static final double ALL_ACKS = 0.03;
     private static final double CLEARS = 0.003;
@@ -33,7 +33,7 @@ final class Workload {
     private static final int MAX_TTL_MILLIS = 4_000;
 
     /** These keys share a hash tag, and therefore a partition. */
-    private static final String PAIRED_KIND = "{paired}";
+    private static final String HASH_TAG = "{paired}";
 
     private final RandomGenerator random;
 
@@ -57,16 +57,16 @@ final class Workload {
         if (number < PLAIN) {
             return "key";
         }
-        if (number < PLAIN + MOVED) {
+        if (number < PLAIN + REPLICATED) {
             return "moved";
         }
-        if (number < PLAIN + MOVED + COUNTED) {
+        if (number < PLAIN + REPLICATED + COUNTERS) {
             return "counted";
         }
-        if (number < PLAIN + MOVED + COUNTED + COMPARED) {
+        if (number < PLAIN + REPLICATED + COUNTERS + CONDITIONAL) {
             return "compared";
         }
-        return number < PLAIN + MOVED + COUNTED + COMPARED + BRIEF ? "brief" : PAIRED_KIND;
+        return number < PLAIN + REPLICATED + COUNTERS + CONDITIONAL + EXPIRING ? "brief" : HASH_TAG;
     }
 
     /**
@@ -74,23 +74,24 @@ final class Workload {
      *
      * @param callId unique among all calls
      * @param last returns a key's last acknowledged revision
-     * @param numbered returns a session write ID for the given content, if a session is open
+     * @param sessionWriteId returns a session write ID for the given content, if a session is open
      */
     WriteRequest write(
             Bytes key,
             long callId,
             Function<Bytes, Revision> last,
             long wallMillis,
-            Function<Bytes, Optional<WriteName>> numbered) {
+            Function<Bytes, Optional<WriteName>> sessionWriteId) {
         if (random.nextDouble() < CLEARS) {
             return WriteRequest.of(new Command.Clear(key));
         }
-        List<Command> commands = key.toString().startsWith(PAIRED_KIND)
+        List<Command> commands = key.toString().startsWith(HASH_TAG)
                 ? atomicBatch(key, callId, last)
                 : List.of(command(key, callId, last.apply(key), wallMillis));
         boolean idempotent = random.nextDouble() < IDEMPOTENT;
         Bytes text = Bytes.utf8("call-" + callId);
-        Optional<WriteName> inSession = idempotent && random.nextBoolean() ? numbered.apply(text) : Optional.empty();
+        Optional<WriteName> inSession =
+                idempotent && random.nextBoolean() ? sessionWriteId.apply(text) : Optional.empty();
         Optional<WriteName> keyed =
                 idempotent ? Optional.of(IdempotencyKey.of(key, text.toString(), text)) : Optional.empty();
         return new WriteRequest(commands, inSession.or(() -> keyed))
@@ -100,12 +101,12 @@ final class Workload {
 
     /** Returns two or three commands on different keys, some with a condition. */
     private List<Command> atomicBatch(Bytes key, long callId, Function<Bytes, Revision> last) {
-        int first = PLAIN + MOVED + COUNTED + COMPARED + BRIEF;
-        int from = Integer.parseInt(key.toString().substring(PAIRED_KIND.length() + 1)) - first;
+        int first = PLAIN + REPLICATED + COUNTERS + CONDITIONAL + EXPIRING;
+        int from = Integer.parseInt(key.toString().substring(HASH_TAG.length() + 1)) - first;
         int count = 2 + random.nextInt(2);
         List<Command> commands = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Bytes each = Bytes.utf8(PAIRED_KIND + "-" + (first + (from + i) % PAIRED));
+            Bytes each = Bytes.utf8(HASH_TAG + "-" + (first + (from + i) % TAGGED));
             Condition condition = random.nextInt(6) == 0 ? expected(last.apply(each)) : Condition.ALWAYS;
             commands.add(batchCommand(each, "value-" + callId + "-" + i, condition));
         }

@@ -21,25 +21,25 @@ record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRule
     }
 
     @Override
-    public boolean fenceIsComplete(PartitionState partition, Set<Member> answered, Predicate<Member> lost) {
-        return (is(InjectedBug.SKIP_THE_FENCE) && !answered.isEmpty())
-                || (is(InjectedBug.FENCE_WITH_TOO_FEW) && almostAnswered(partition, answered))
-                || (is(InjectedBug.FENCE_ONE_CONFIGURATION) && lastAnswered(partition, answered))
-                || STANDARD.fenceIsComplete(partition, answered, lost);
+    public boolean fenceIsComplete(PartitionState partition, Set<Member> replied, Predicate<Member> lost) {
+        return (is(InjectedBug.SKIP_THE_FENCE) && !replied.isEmpty())
+                || (is(InjectedBug.FENCE_WITH_TOO_FEW) && almostReplied(partition, replied))
+                || (is(InjectedBug.FENCE_ONE_CONFIGURATION) && lastReplied(partition, replied))
+                || STANDARD.fenceIsComplete(partition, replied, lost);
     }
 
-    private static boolean almostAnswered(PartitionState partition, Set<Member> answered) {
+    private static boolean almostReplied(PartitionState partition, Set<Member> replied) {
         return partition.retained().stream()
                 .map(RetainedConfiguration::configuration)
-                .allMatch(each -> ControllerRules.count(each, answered) >= Math.max(1, each.fenceQuorum() - 1));
+                .allMatch(each -> ControllerRules.count(each, replied) >= Math.max(1, each.fenceQuorum() - 1));
     }
 
-    private static boolean lastAnswered(PartitionState partition, Set<Member> answered) {
+    private static boolean lastReplied(PartitionState partition, Set<Member> replied) {
         if (partition.retained().isEmpty()) {
             return false;
         }
         Configuration last = partition.retained().getLast().configuration();
-        return ControllerRules.count(last, answered) >= last.fenceQuorum();
+        return ControllerRules.count(last, replied) >= last.fenceQuorum();
     }
 
     @Override
@@ -74,7 +74,7 @@ record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRule
     @Override
     public int level(Collection<Software> processes) {
         return STANDARD.level(processes.stream()
-                .filter(runs -> !is(InjectedBug.LEVEL_IGNORES_THE_SILENT) || !runs.equals(Software.UNKNOWN))
+                .filter(software -> !is(InjectedBug.LEVEL_IGNORES_THE_SILENT) || !software.equals(Software.UNKNOWN))
                 .toList());
     }
 

@@ -58,9 +58,9 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public boolean acceptsLead(Directive.Lead order, long term, long incarnation) {
-        long obeyed = is(InjectedBug.LEAD_AGAIN_AFTER_RESTART) ? order.incarnation() : incarnation;
-        return STANDARD.acceptsLead(order, term, obeyed);
+    public boolean acceptsLead(Directive.Lead directive, long term, long incarnation) {
+        long accepted = is(InjectedBug.LEAD_AGAIN_AFTER_RESTART) ? directive.incarnation() : incarnation;
+        return STANDARD.acceptsLead(directive, term, accepted);
     }
 
     @Override

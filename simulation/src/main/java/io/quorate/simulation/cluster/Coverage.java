@@ -152,7 +152,7 @@ public final class Coverage {
         rareEvents.merge(rareEvent, 1L, Long::sum);
     }
 
-    void answered(DirectiveReply response) {
+    void onDirectiveReply(DirectiveReply response) {
         if (response instanceof DirectiveReply.Fenced done) {
             Fenced before = fenced.get(done.partition());
             if (before == null || before.term() < done.term()) {
@@ -246,13 +246,13 @@ public final class Coverage {
     private void stepsOf(PartitionState partition, Set<Step> steps) {
         boolean election = partition.elected().isEmpty();
         addIf(steps, Step.ELECTION, election);
-        addIf(steps, Step.MINORITY_FENCED, election && minorityAnswered(partition));
+        addIf(steps, Step.MINORITY_FENCED, election && minorityReplied(partition));
         addIf(steps, Step.SEVERAL_CONFIGURATIONS, partition.retained().size() > 1);
         addIf(steps, Step.LEARNING, partition.inLearningPhase());
         addIf(steps, Step.NEW_CONFIGURATION, partition.inLastPhase() && !partition.established());
     }
 
-    private boolean minorityAnswered(PartitionState partition) {
+    private boolean minorityReplied(PartitionState partition) {
         Fenced replies = fenced.get(partition.partition());
         return replies != null
                 && replies.term() == partition.term()

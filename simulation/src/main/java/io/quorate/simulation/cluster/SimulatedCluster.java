@@ -61,8 +61,8 @@ public final class SimulatedCluster {
     }
 
     /** Starts all nodes and reports their events to the listener. */
-    public void start(Observer listener) {
-        observer = listener;
+    public void start(Observer newObserver) {
+        observer = newObserver;
         controllers.start();
         workers.forEach(SimulatedWorker::start);
     }

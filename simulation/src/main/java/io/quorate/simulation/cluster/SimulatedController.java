@@ -33,7 +33,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     private final SimulatedControllers group;
     private final Timeline time;
     private final Map<Long, Consumer<HeartbeatResponse>> heartbeats = new HashMap<>();
-    private final TreeSet<String> dialled = new TreeSet<>();
+    private final TreeSet<String> connected = new TreeSet<>();
     private @Nullable ControllerCore core;
     private int appliedCommands;
     private OptionalLong recoveredMillis = OptionalLong.empty();
@@ -65,7 +65,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     public void start() {
         incarnation++;
         appliedCommands = 0;
-        dialled.clear();
+        connected.clear();
         heartbeats.clear();
         pausedUntilNanos = 0;
         SimulatedCluster.Topology topology = cluster.topology();
@@ -161,8 +161,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     /** Confirms a salvage. */
-    public void salvage(List<String> gone) {
-        submit(new AdminRequest.Salvage(gone));
+    public void salvage(List<String> lostWorkers) {
+        submit(new AdminRequest.Salvage(lostWorkers));
     }
 
     private void submit(AdminRequest request) {
@@ -189,7 +189,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     void link(String worker, Link link) {
-        if (dialled.contains(worker)) {
+        if (connected.contains(worker)) {
             handle(new ControllerInput.LinkChanged(worker, link));
         }
     }
@@ -218,17 +218,17 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);
-            case ControllerEffect.SettingsConflict contradiction ->
+            case ControllerEffect.SettingsConflict conflict ->
                 throw new IllegalStateException(
-                        "controller %s rejected valid settings: %s".formatted(id, contradiction.line()));
-            case ControllerEffect.Log note -> time.publish(new Event.ControllerLogged(id, note));
+                        "controller %s rejected valid settings: %s".formatted(id, conflict.line()));
+            case ControllerEffect.Log log -> time.publish(new Event.ControllerLogged(id, log));
             case ControllerEffect.RequestHeartbeats _, ControllerEffect.AdminReply _ -> {}
         }
     }
 
     private void connect(ControllerEffect.Connect connect) {
         for (String worker : connect.workers().keySet()) {
-            if (dialled.add(worker)) {
+            if (connected.add(worker)) {
                 whileAlive(500_000, () -> link(worker, cluster.worker(worker).isUp() ? Link.CONNECTED : Link.REFUSED));
             }
         }

@@ -41,13 +41,13 @@ public final class SimulatedControllers {
     private final Timeline time;
     private final List<SimulatedController> controllers = new ArrayList<>();
     private final List<Command> committed = new ArrayList<>();
-    private CommittedMetadata decisions;
+    private CommittedMetadata metadata;
     /** The controllers that are certain to have every committed command. */
     private List<SimulatedController> holders = List.of();
 
     private int lastNumber;
     /** The length of the log after the last salvage, or after the cluster was created. */
-    private int oldestSurvivor = 1;
+    private int minSurvivingLength = 1;
 
     private boolean stale;
     private long epoch = 1;
@@ -56,7 +56,7 @@ public final class SimulatedControllers {
     SimulatedControllers(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
-        this.decisions = new CommittedMetadata(cluster.coverage());
+        this.metadata = new CommittedMetadata(cluster.coverage());
         for (int i = 1; i <= cluster.topology().controllers(); i++) {
             controllers.add(newController());
         }
@@ -88,7 +88,7 @@ public final class SimulatedControllers {
 
     /** Returns the state that results from the committed commands. */
     public ClusterState decided() {
-        return decisions.state();
+        return metadata.state();
     }
 
     List<Command> committed() {
@@ -98,11 +98,11 @@ public final class SimulatedControllers {
     void propose(SimulatedController proposer, long proposal, Bytes command) {
         long proposedIn = epoch;
         time.within(200, 5_000, () -> {
-            boolean still = active.filter(proposer::equals).isPresent() && epoch == proposedIn;
-            boolean late = !still && epoch == proposedIn + 1 && active.isEmpty() && time.chance(0.5);
-            if (still && !hasMajority()) {
+            boolean stillActive = active.filter(proposer::equals).isPresent() && epoch == proposedIn;
+            boolean late = !stillActive && epoch == proposedIn + 1 && active.isEmpty() && time.chance(0.5);
+            if (stillActive && !hasMajority()) {
                 failOver();
-            } else if ((still || late) && hasMajority() && controllers.contains(proposer)) {
+            } else if ((stillActive || late) && hasMajority() && controllers.contains(proposer)) {
                 Command entry = new Command(committed.size() + 1L, proposedIn, command);
                 commit(entry);
                 controllers.forEach(
@@ -124,11 +124,11 @@ public final class SimulatedControllers {
     private void commit(Command entry) {
         committed.add(entry);
         store();
-        List<SalvageRecord> marks = decided().salvages();
-        StateChanges changes = decisions.committed(entry.bytes(), entry.epoch());
-        if (!marks.equals(decided().salvages())) {
+        List<SalvageRecord> salvages = decided().salvages();
+        StateChanges changes = metadata.committed(entry.bytes(), entry.epoch());
+        if (!salvages.equals(decided().salvages())) {
             stale = false;
-            oldestSurvivor = committed.size();
+            minSurvivingLength = committed.size();
             cluster.coverage().record(Coverage.RareEvent.SALVAGED);
         }
         cluster.releases()
@@ -174,9 +174,9 @@ public final class SimulatedControllers {
     }
 
     private static SortedMap<String, Software> releasesOf(
-            List<SimulatedController> request, Function<SimulatedController, Software> response) {
+            List<SimulatedController> members, Function<SimulatedController, Software> releaseOf) {
         SortedMap<String, Software> releases = new TreeMap<>();
-        request.forEach(each -> releases.put(each.id, response.apply(each)));
+        members.forEach(each -> releases.put(each.id, releaseOf.apply(each)));
         return releases;
     }
 
@@ -237,13 +237,13 @@ public final class SimulatedControllers {
 
     /** Loses all controllers but one, which is recovered with a prefix of the log. */
     public void loseMajority(RandomGenerator random) {
-        if (stale || committed.size() < oldestSurvivor) {
+        if (stale || committed.size() < minSurvivingLength) {
             return;
         }
         committed
-                .subList(random.nextInt(oldestSurvivor, committed.size() + 1), committed.size())
+                .subList(random.nextInt(minSurvivingLength, committed.size() + 1), committed.size())
                 .clear();
-        decisions = new CommittedMetadata(cluster.coverage());
+        metadata = new CommittedMetadata(cluster.coverage());
         committed.forEach(command -> decided().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
         SimulatedController survivor = newController();
         if (!cluster.hasBug(InjectedBug.SURVIVOR_DOES_NOT_LISTEN)) {

@@ -29,7 +29,7 @@ final class SimulatedHeartbeats {
     private final Timeline time;
     private final TreeSet<String> unreachable = new TreeSet<>();
     private Optional<UUID> clusterId = Optional.empty();
-    private HeartbeatSchedule pace = new HeartbeatSchedule(INTERVAL_MILLIS);
+    private HeartbeatSchedule heartbeatSchedule = new HeartbeatSchedule(INTERVAL_MILLIS);
     private long processEpoch;
     private long sequence;
     private boolean full;
@@ -46,7 +46,7 @@ final class SimulatedHeartbeats {
         processEpoch++;
         sequence = 0;
         full = true;
-        pace = new HeartbeatSchedule(INTERVAL_MILLIS);
+        heartbeatSchedule = new HeartbeatSchedule(INTERVAL_MILLIS);
         inFlight = false;
         unreachable.clear();
         schedule(processEpoch);
@@ -63,7 +63,7 @@ final class SimulatedHeartbeats {
     private void schedule(long epoch) {
         if (epoch == processEpoch) {
             if (worker.core()
-                    .filter(core -> pace.dueInMillis(core, worker.now()) <= INTERVAL_MILLIS / 2)
+                    .filter(core -> heartbeatSchedule.dueInMillis(core, worker.now()) <= INTERVAL_MILLIS / 2)
                     .isPresent()) {
                 send();
             }
@@ -127,7 +127,7 @@ final class SimulatedHeartbeats {
         List<Integer> stalled = core.stalled(worker.now());
         boolean fullReport = full || core.fullReportDue();
         boolean healthy = !fullReport && unreachable.isEmpty() && stalled.isEmpty();
-        long quietMillis = pace.sent(core, healthy, worker.now());
+        long quietMillis = heartbeatSchedule.sent(core, healthy, worker.now());
         return new Heartbeat(
                 worker.id,
                 clusterId,
@@ -170,7 +170,7 @@ final class SimulatedHeartbeats {
                 received.map().ifPresent(worker::map);
             }
             case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
-            case HeartbeatResponse.Rejected refused -> onRejected(refused);
+            case HeartbeatResponse.Rejected rejection -> onRejected(rejection);
         }
         if (sendAgain) {
             send();
@@ -178,14 +178,14 @@ final class SimulatedHeartbeats {
     }
 
     /** A worker that returns with a new disk too soon retries. A stale disk is discarded. */
-    private void onRejected(HeartbeatResponse.Rejected refused) {
-        switch (refused.kind()) {
+    private void onRejected(HeartbeatResponse.Rejected rejection) {
+        switch (rejection.kind()) {
             case DUPLICATE_ID -> {}
             case OLD_COPY -> worker.restartEmpty();
             case OTHER_CLUSTER, OTHER_SETTINGS -> {
                 // An upgrade may have skipped a worker that the cluster did not know.
                 if (!cluster.releases().upgrade(worker.id)) {
-                    throw new Violation(Invariant.CORE_CHECK, worker.id + " was rejected: " + refused);
+                    throw new Violation(Invariant.CORE_CHECK, worker.id + " was rejected: " + rejection);
                 }
             }
         }

@@ -417,7 +417,7 @@ public final class SimulatedWorker {
             case Effect.SendReply send ->
                 cluster.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
             case Effect.ReplyToController response -> {
-                cluster.coverage().answered(response.answer());
+                cluster.coverage().onDirectiveReply(response.answer());
                 cluster.network.send(
                         id, response.controller(), new Message.DirectiveReplies(List.of(response.answer())));
             }

@@ -23,11 +23,11 @@ import java.util.random.RandomGenerator;
 public final class FaultInjector {
     private static final int MAX_REPLICAS = 5;
     private static final int MAX_CRASH_LOOP = 4;
-    private static final long HOURS_MILLIS = 6 * 3_600_000;
-    private static final List<Long> CLOCK_ERRORS_MILLIS = List.of(60L, 60L, 5_000L, HOURS_MILLIS);
+    private static final long MAX_CLOCK_STEP_MILLIS = 6 * 3_600_000;
+    private static final List<Long> CLOCK_ERRORS_MILLIS = List.of(60L, 60L, 5_000L, MAX_CLOCK_STEP_MILLIS);
     private static final long PROPAGATION_MICROS = 20_000;
     private static final long IMMEDIATE_MICROS = 60_000;
-    private static final long SHORT_MICROS = 1_500_000;
+    private static final long SHORT_OUTAGE_MICROS = 1_500_000;
     private static final long TIMEOUT_NANOS = 3_000 * Now.NANOS_PER_MILLI;
 
     private final SimulatedCluster cluster;
@@ -117,15 +117,16 @@ public final class FaultInjector {
             case LOST_CONTROLLERS -> loseControllers(random);
             case JOIN -> cluster.join();
             case ALL_CLOCKS ->
-                time.wallOffset(random.nextInt(3) == 0 ? 0 : random.nextLong(-HOURS_MILLIS, HOURS_MILLIS));
+                time.wallOffset(
+                        random.nextInt(3) == 0 ? 0 : random.nextLong(-MAX_CLOCK_STEP_MILLIS, MAX_CLOCK_STEP_MILLIS));
             case SPLIT -> links.split(random);
-            default -> cluster.workers().forEach(each -> crash(each, 1_000, SHORT_MICROS, random));
+            default -> cluster.workers().forEach(each -> crash(each, 1_000, SHORT_OUTAGE_MICROS, random));
         }
     }
 
     private void injectIntoWorker(FaultKind kind, SimulatedWorker worker, RandomGenerator random) {
         switch (kind) {
-            case CRASH -> crash(worker, 1_000, random.nextBoolean() ? IMMEDIATE_MICROS : SHORT_MICROS, random);
+            case CRASH -> crash(worker, 1_000, random.nextBoolean() ? IMMEDIATE_MICROS : SHORT_OUTAGE_MICROS, random);
             case CRASH_OTHERS -> {
                 if (random.nextBoolean()) {
                     links.isolateFromAll(worker, random);
@@ -203,7 +204,7 @@ public final class FaultInjector {
     private void restart(String process, RandomGenerator random) {
         cluster.workers().stream()
                 .filter(worker -> worker.id.equals(process))
-                .forEach(worker -> crash(worker, 1_000, SHORT_MICROS, random));
+                .forEach(worker -> crash(worker, 1_000, SHORT_OUTAGE_MICROS, random));
         cluster.controllers().all().stream()
                 .filter(controller -> controller.id.equals(process))
                 .forEach(controller -> crash(controller, random));
@@ -254,7 +255,7 @@ public final class FaultInjector {
                 worker.loseDisk(cluster.newDisk());
             }
             durability.checkAll();
-            later(random, 1_000, SHORT_MICROS, () -> startIfDown(worker));
+            later(random, 1_000, SHORT_OUTAGE_MICROS, () -> startIfDown(worker));
         }
     }
 
@@ -313,7 +314,7 @@ public final class FaultInjector {
             worker.crash();
             worker.restoreImage(image);
             durability.checkAll();
-            later(random, 1_000, SHORT_MICROS, () -> crashLoop(worker, random.nextInt(MAX_CRASH_LOOP)));
+            later(random, 1_000, SHORT_OUTAGE_MICROS, () -> crashLoop(worker, random.nextInt(MAX_CRASH_LOOP)));
         }
     }
 

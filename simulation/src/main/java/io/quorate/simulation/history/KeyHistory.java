@@ -54,12 +54,12 @@ final class KeyHistory {
     /** Returns, for each optional write, the previous write with an equal step, or -1. */
     int[] previousEquivalent() {
         Map<Step, Integer> last = new HashMap<>();
-        int[] twins = new int[optional.size()];
-        for (int each = 0; each < twins.length; each++) {
+        int[] previous = new int[optional.size()];
+        for (int each = 0; each < previous.length; each++) {
             Integer before = last.put(step(optional.get(each)), each);
-            twins[each] = before == null ? -1 : before;
+            previous[each] = before == null ? -1 : before;
         }
-        return twins;
+        return previous;
     }
 
     /** Returns, for each of the operations, the decided write with the next lower known revision, or -1. */

@@ -40,17 +40,17 @@ public final class Experiment {
     }
 
     /** Returns Quorate and the named model to compare with, both with the key on the same workers. */
-    static List<Experiment> pair(long seed, String beside) {
+    static List<Experiment> pair(long seed, String otherModel) {
         Experiment quorate = ofQuorate(seed, Optional.empty());
         return List.of(
                 quorate,
-                beside.equals(PROTOTYPE)
-                        ? new Experiment(new PrototypeModel(seed, quorate.ring()))
-                        : ofQuorate(seed, InjectedBug.named(beside)));
+                otherModel.equals(PROTOTYPE)
+                        ? new Experiment(new PrototypeModel(seed, quorate.placementOrder()))
+                        : ofQuorate(seed, InjectedBug.named(otherModel)));
     }
 
     /** Returns the leader, the other members, then the spare worker. */
-    List<String> ring() {
+    List<String> placementOrder() {
         return Stream.of(
                         List.of(recording.cluster().leader()),
                         recording.cluster().members(),
@@ -70,14 +70,14 @@ public final class Experiment {
         return recording;
     }
 
-    boolean isAnswered() {
-        return client.isAnswered();
+    boolean isIdle() {
+        return client.isIdle();
     }
 
     public void runUntil(int millis) {
         long until = millis * Now.NANOS_PER_MILLI;
         while (recording.nanos() < until && isRunning()) {
-            guarded(() ->
+            runOrHalt(() ->
                     links.time().runUntil(links.time().nanos() + Math.min(STRIDE_NANOS, until - recording.nanos())));
         }
     }
@@ -86,7 +86,7 @@ public final class Experiment {
     public void apply(Click click) {
         runUntil(click.at());
         if (isRunning() && isApplicable(click)) {
-            guarded(() -> {
+            runOrHalt(() -> {
                 execute(click);
                 model.capture();
             });
@@ -102,7 +102,7 @@ public final class Experiment {
     }
 
     /** With an injected bug, an assertion in the core may fail. That ends the run, and is shown to the user. */
-    private void guarded(Runnable step) {
+    private void runOrHalt(Runnable step) {
         try {
             step.run();
         } catch (RuntimeException failed) {

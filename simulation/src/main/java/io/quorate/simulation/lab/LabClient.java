@@ -37,7 +37,7 @@ final class LabClient {
         this.random = new Random(links.seed());
     }
 
-    boolean isAnswered() {
+    boolean isIdle() {
         return history.stream().allMatch(call -> call.endNanos() != Operation.NEVER);
     }
 

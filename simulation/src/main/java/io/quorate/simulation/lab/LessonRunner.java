@@ -28,7 +28,7 @@ final class LessonRunner {
     /** @throws IllegalStateException if a condition of the script times out */
     LessonRunner(Lesson lesson, List<Experiment> both) {
         this.both = both;
-        assignment = both.getFirst().ring();
+        assignment = both.getFirst().placementOrder();
         for (String template : lesson.script()) {
             String line = template;
             for (int role = 0; role < ROLES.size(); role++) {
@@ -51,7 +51,7 @@ final class LessonRunner {
         List<String> rest = words.subList(1, words.size());
         switch (words.getFirst()) {
             case "stop" -> stop(List.of(String.join(" ", rest).split(" \\| ", -1)));
-            case "recast" -> assignment = both.getFirst().ring();
+            case "reassign" -> assignment = both.getFirst().placementOrder();
             case "await" -> await(rest, () -> {});
             case "read-until" ->
                 await(rest.subList(1, rest.size()), () -> {
@@ -113,17 +113,17 @@ final class LessonRunner {
         boolean serves = !cluster.leader().isEmpty()
                 && recording.worker(cluster.leader()).copy().role() == Role.LEADER;
         return switch (condition) {
-            case "answered" -> side.isAnswered();
+            case "idle" -> side.isIdle();
             case "appended" ->
                 replica.get().log().stream().anyMatch(slot -> slot.text().equals(arguments.getLast()));
             case "has" -> arguments.getLast().equals("a=" + replica.get().value());
-            case "holds-back" -> replica.get().holdsBack();
+            case "delays-fence" -> replica.get().holdsBack();
 
             case "spare" -> replica.get().role() == Role.SPARE;
 
             case "suspected" -> cluster.suspected().containsAll(arguments);
             case "successor" -> serves && !arguments.contains(cluster.leader());
-            case "whole" ->
+            case "in-sync" ->
                 serves
                         && cluster.members().stream()
                                 .allMatch(id -> isInSync(recording.worker(id), recording.worker(cluster.leader())));

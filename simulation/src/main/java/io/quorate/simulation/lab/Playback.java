@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record Playback(String seed, String beside, List<String> clicks, List<Stop> stops, List<Recording> films) {
     /** How long a run continues after its last click, unless the link asks for more. Enough to replace a worker. */
-    private static final int RUN_ON_MILLIS = 20_000;
+    private static final int TRAILING_MILLIS = 20_000;
 
     public static Playback of(LabLink link) throws BadLinkException {
         if (link.text("simulate").isPresent()) {
@@ -50,7 +50,7 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
                 clicks.isEmpty() ? 0 : clicks.getLast().at(),
                 stops.isEmpty() ? 0 : stops.getLast().at());
         int until = Math.clamp(
-                last + (long) RUN_ON_MILLIS,
+                last + (long) TRAILING_MILLIS,
                 link.bounded("until", RecordingBuilder.MAX_MILLIS, 0),
                 RecordingBuilder.MAX_MILLIS);
         List<Recording> films = new ArrayList<>();

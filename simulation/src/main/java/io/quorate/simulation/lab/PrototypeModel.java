@@ -39,18 +39,18 @@ final class PrototypeModel implements Model {
     private final Timeline time;
     private final RecordingBuilder recording;
     private final LabNetwork links;
-    private final List<String> ring;
+    private final List<String> placementOrder;
     private final Map<String, PrototypeWorker> workers = new TreeMap<>();
     private final Map<String, LastHeartbeat> lastHeartbeat = new HashMap<>();
     private final Set<String> down = new TreeSet<>();
 
-    /** @param ring the workers in placement order, which replaces hashing the key */
-    PrototypeModel(long seed, List<String> ring) {
-        this.ring = ring;
+    /** @param placementOrder the workers in placement order, which replaces hashing the key */
+    PrototypeModel(long seed, List<String> placementOrder) {
+        this.placementOrder = placementOrder;
         time = new Timeline(seed);
         recording = new RecordingBuilder(time, time.nanos());
         links = new LabNetwork(seed, time, new SimulatedNetwork(time), recording).connectAll();
-        ring.forEach(id -> workers.put(id, new PrototypeWorker(id, replicas(), links)));
+        placementOrder.forEach(id -> workers.put(id, new PrototypeWorker(id, replicas(), links)));
         every(
                 HEARTBEAT_NANOS,
                 () -> workers.values().stream()
@@ -68,7 +68,10 @@ final class PrototypeModel implements Model {
     }
 
     private List<String> replicas() {
-        return ring.stream().filter(id -> !down.contains(id)).limit(REPLICAS).toList();
+        return placementOrder.stream()
+                .filter(id -> !down.contains(id))
+                .limit(REPLICAS)
+                .toList();
     }
 
     private void heartbeat(PrototypeWorker worker) {
@@ -83,7 +86,7 @@ final class PrototypeModel implements Model {
     }
 
     private void check() {
-        for (String id : ring) {
+        for (String id : placementOrder) {
             if (time.nanos() - lastHeartbeat(id).nanos() > HEARTBEAT_TIMEOUT_NANOS && down.add(id)) {
                 recording.explain(
                         Recording.CONTROLLER,
@@ -91,7 +94,7 @@ final class PrototypeModel implements Model {
                         "The controller has had no heartbeat from " + id + " for over 6 s and marks it down.");
             }
         }
-        ring.stream()
+        placementOrder.stream()
                 .filter(id -> isAlive(id) && lastHeartbeat(id).hasKey())
                 .findFirst()
                 .ifPresent(source -> replicas().stream()
@@ -115,14 +118,14 @@ final class PrototypeModel implements Model {
                 () -> fetch(
                         target,
                         source,
-                        found -> found.filter(_ -> target.file().isEmpty())
+                        onValue -> onValue.filter(_ -> target.file().isEmpty())
                                 .ifPresent(value -> target.store(value, () -> {}))));
     }
 
-    private void fetch(PrototypeWorker requester, PrototypeWorker source, Consumer<Optional<String>> found) {
+    private void fetch(PrototypeWorker requester, PrototypeWorker source, Consumer<Optional<String>> onValue) {
         send(requester.id, source, "read a", () -> {
             Optional<String> file = source.file();
-            send(source.id, requester, file.map(value -> "a=" + value).orElse("not found"), () -> found.accept(file));
+            send(source.id, requester, file.map(value -> "a=" + value).orElse("not found"), () -> onValue.accept(file));
         });
     }
 
@@ -138,21 +141,21 @@ final class PrototypeModel implements Model {
             switch (call) {
                 case Call.Put put -> write(worker, put.value(), Optional.empty(), response);
                 case Call.Add add ->
-                    read(worker, found -> {
-                        long total = Long.parseLong(found.orElse("0")) + add.amount();
+                    read(worker, onValue -> {
+                        long total = Long.parseLong(onValue.orElse("0")) + add.amount();
                         write(worker, Long.toString(total), Optional.of(total), response);
                     });
-                default -> read(worker, found -> response.accept(new Result.ReadValue(found, Optional.empty())));
+                default -> read(worker, onValue -> response.accept(new Result.ReadValue(onValue, Optional.empty())));
             }
         });
     }
 
-    private void read(PrototypeWorker worker, Consumer<Optional<String>> found) {
+    private void read(PrototypeWorker worker, Consumer<Optional<String>> onValue) {
         if (worker.replicas.contains(worker.id)) {
             recording.explain(worker.id, "", worker.id + " reads from its own disk without contacting other replicas.");
-            found.accept(worker.file());
+            onValue.accept(worker.file());
         } else {
-            fetch(worker, worker(worker.replicas.getFirst()), found);
+            fetch(worker, worker(worker.replicas.getFirst()), onValue);
         }
     }
 

@@ -49,7 +49,7 @@ final class QuorateModel implements Model, Observer {
     private final LabNetwork links;
     private final PartitionRecorder recorder;
     private final Map<Long, Consumer<ClientReply>> waiting = new HashMap<>();
-    private final Set<String> unplugged = new HashSet<>();
+    private final Set<String> poweredOff = new HashSet<>();
     private final Set<String> restored = new HashSet<>();
     private long lastRequestId;
     private long watchRequestId;
@@ -87,7 +87,7 @@ final class QuorateModel implements Model, Observer {
             case KILL -> worker.crash();
             case POWER_OFF -> {
                 worker.losePower();
-                unplugged.add(id);
+                poweredOff.add(id);
             }
             case START -> start(worker);
             case PAUSE -> worker.pause(2 * Now.NANOS_PER_MILLI * RecordingBuilder.MAX_MILLIS);
@@ -112,7 +112,7 @@ final class QuorateModel implements Model, Observer {
     }
 
     private void start(SimulatedWorker worker) {
-        if (unplugged.remove(worker.id)) {
+        if (poweredOff.remove(worker.id)) {
             worker.refuseConnections();
         }
         worker.start();

@@ -72,17 +72,17 @@ public final class Captions {
             case Message.Directives all ->
                 all.directives().reversed().stream()
                         .filter(each -> each.partition() == partition)
-                        .map(Captions::order)
+                        .map(Captions::directive)
                         .findFirst();
             case Message.DirectiveReplies all ->
                 all.replies().stream()
                         .filter(each -> each.partition() == partition)
-                        .map(Captions::report)
+                        .map(Captions::directiveReply)
                         .findFirst();
             case Message.Forward(ForwardedRequest forwarded) ->
                 Optional.of(call(forwarded.request())).filter(_ -> forwarded.partition() == partition);
-            case Message.ForwardReply(ForwardedReply.Replied answered) ->
-                Optional.of(answer(answered.reply()).text());
+            case Message.ForwardReply(ForwardedReply.Replied replied) ->
+                Optional.of(answer(replied.reply()).text());
             case Message.ForwardReply _ -> Optional.of("not the leader");
             default -> Optional.of("");
         };
@@ -115,8 +115,8 @@ public final class Captions {
         };
     }
 
-    private static String order(Directive order) {
-        return switch (order) {
+    private static String directive(Directive directive) {
+        return switch (directive) {
             case Directive.Fence fence -> "fence, term " + fence.term();
             case Directive.Lead lead -> "lead term " + lead.term();
             case Directive.Create _ -> "create replica";
@@ -125,7 +125,7 @@ public final class Captions {
         };
     }
 
-    private static String report(DirectiveReply response) {
+    private static String directiveReply(DirectiveReply response) {
         return switch (response) {
             case DirectiveReply.Fenced fenced -> "log ends at #" + fenced.last().index();
             case DirectiveReply.TermTooOld old -> "rejected: term " + old.term();

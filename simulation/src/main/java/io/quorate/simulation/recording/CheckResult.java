@@ -37,29 +37,30 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> 
             case Verdict.Linearizable _ ->
                 new CheckResult(ids(CHECKER.order(calls, Long.MAX_VALUE)), false, Optional.empty());
             case Verdict.Undecided _ -> new CheckResult(List.of(), true, Optional.empty());
-            case Verdict.NotLinearizable not ->
-                new CheckResult(ids(CHECKER.order(calls, not.upToNanos() - 1)), false, Optional.of(breach(not)));
+            case Verdict.NotLinearizable violation ->
+                new CheckResult(
+                        ids(CHECKER.order(calls, violation.upToNanos() - 1)), false, Optional.of(breach(violation)));
         };
     }
 
-    private static Breach breach(Verdict.NotLinearizable not) {
-        List<Operation> writes = not.prefix().stream()
+    private static Breach breach(Verdict.NotLinearizable violation) {
+        List<Operation> writes = violation.prefix().stream()
                 .filter(each -> !(each.call() instanceof Call.Read))
                 .toList();
         Set<Operation> before =
                 new LinkedHashSet<>(writes.subList(Math.max(0, writes.size() - WRITES_SHOWN), writes.size()));
-        not.prefix().reversed().stream().findFirst().ifPresent(before::add);
-        Operation wrong = not.stuck().getFirst();
+        violation.prefix().reversed().stream().findFirst().ifPresent(before::add);
+        Operation offending = violation.stuck().getFirst();
         // Name what the response contradicts: the last write or, if its outcome is unknown, the read that saw it.
         String words = Stream.concat(
                         writes.reversed().stream().limit(1),
-                        not.prefix().reversed().stream().limit(1))
-                .filter(each -> each.endNanos() < wrong.startNanos() && !(each.result() instanceof Result.Unknown))
+                        violation.prefix().reversed().stream().limit(1))
+                .filter(each -> each.endNanos() < offending.startNanos() && !(each.result() instanceof Result.Unknown))
                 .findFirst()
-                .map(last -> describe(last) + ", then " + describe(wrong)
+                .map(last -> describe(last) + ", then " + describe(offending)
                         + (last.call() instanceof Call.Read ? ". No write explains the change." : "."))
-                .orElse(describe(wrong) + ", which no order of the calls explains.");
-        return new Breach(not.upToNanos() / 1e6, words, ids(before), ids(not.stuck()));
+                .orElse(describe(offending) + ", which no order of the calls explains.");
+        return new Breach(violation.upToNanos() / 1e6, words, ids(before), ids(violation.stuck()));
     }
 
     private static String describe(Operation call) {

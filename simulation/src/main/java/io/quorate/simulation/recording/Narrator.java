@@ -31,47 +31,48 @@ final class Narrator {
         }
     }
 
-    private void role(String worker, ReplicaView was, ReplicaView now) {
-        if (now.holdsBack() && !was.holdsBack()) {
-            say(worker, "Lease", "delays its fence reply until the lease that it granted expires.");
+    private void role(String worker, ReplicaView previous, ReplicaView now) {
+        if (now.holdsBack() && !previous.holdsBack()) {
+            describe(worker, "Lease", "delays its fence reply until the lease that it granted expires.");
         }
-        if (now.role() == was.role()) {
+        if (now.role() == previous.role()) {
             return;
         }
         switch (now.role()) {
-            case ELECTED -> say(worker, "Establish", "leads term " + now.term() + ". Its first entry is a barrier.");
-            case LEADER -> say(worker, "Establish", "serves clients in term " + now.term() + ".");
-            case LEARNER -> say(worker, "Learn", "becomes a learner: it receives data, but cannot vote yet.");
+            case ELECTED ->
+                describe(worker, "Establish", "leads term " + now.term() + ". Its first entry is a barrier.");
+            case LEADER -> describe(worker, "Establish", "serves clients in term " + now.term() + ".");
+            case LEARNER -> describe(worker, "Learn", "becomes a learner: it receives data, but cannot vote yet.");
             case SPARE -> {
                 if (!recording.cluster().members().contains(worker)) {
-                    say(worker, "Drop", "drops its replica, which is no longer needed.");
+                    describe(worker, "Drop", "drops its replica, which is no longer needed.");
                 }
             }
             case FOLLOWER, REPLICA -> {
-                if (was.leads()) {
-                    say(worker, "Fence", "learns of a newer term and steps down.");
+                if (previous.leads()) {
+                    describe(worker, "Fence", "learns of a newer term and steps down.");
                 }
             }
         }
     }
 
-    private void log(String worker, ReplicaView was, ReplicaView now) {
-        for (EntryView old : was.log()) {
-            if (now.log().stream().anyMatch(slot -> slot.index() == old.index() && slot.term() != old.term())) {
-                say(worker, "Accept", "discards " + name(old) + ", which conflicts with the leader's log.");
+    private void log(String worker, ReplicaView previous, ReplicaView now) {
+        for (EntryView old : previous.log()) {
+            if (now.log().stream().anyMatch(entry -> entry.index() == old.index() && entry.term() != old.term())) {
+                describe(worker, "Accept", "discards " + name(old) + ", which conflicts with the leader's log.");
             }
         }
         EntryView last = now.log().getLast();
-        Optional<EntryView> before = was.log().stream()
-                .filter(slot -> slot.index() == last.index() && slot.term() == last.term())
+        Optional<EntryView> before = previous.log().stream()
+                .filter(entry -> entry.index() == last.index() && entry.term() == last.term())
                 .findFirst();
         if (now.role() == Role.LEADER && before.isEmpty()) {
-            say(worker, "Append", "appends " + name(last) + " to its log and sends it to the followers.");
-        } else if (was.role() == Role.LEADER
+            describe(worker, "Append", "appends " + name(last) + " to its log and sends it to the followers.");
+        } else if (previous.role() == Role.LEADER
                 && now.leads()
                 && last.committed()
                 && before.filter(EntryView::committed).isEmpty()) {
-            say(
+            describe(
                     worker,
                     "Commit",
                     "commits %s: %d of %d replicas have acknowledged it."
@@ -82,45 +83,45 @@ final class Narrator {
         } else if (!now.leads()
                 && last.onDisk()
                 && before.filter(EntryView::onDisk).isEmpty()) {
-            say(worker, "Acknowledge", "has " + name(last) + " on its disk.");
+            describe(worker, "Acknowledge", "has " + name(last) + " on its disk.");
         }
     }
 
-    private static String name(EntryView slot) {
-        return "#" + slot.index() + " (" + slot.text() + ")";
+    private static String name(EntryView entry) {
+        return "#" + entry.index() + " (" + entry.text() + ")";
     }
 
     /** @param reason why the current term started, as a clause; empty if unknown */
-    void changed(ClusterScene was, ClusterScene now, String reason) {
-        added(was.suspected(), now.suspected())
-                .forEach(worker -> sayOfController("", "suspects that " + worker + " has failed."));
-        added(was.down(), now.down())
-                .forEach(worker -> sayOfController(
+    void changed(ClusterScene previous, ClusterScene now, String reason) {
+        added(previous.suspected(), now.suspected())
+                .forEach(worker -> describeController("", "suspects that " + worker + " has failed."));
+        added(previous.down(), now.down())
+                .forEach(worker -> describeController(
                         "", "has had no heartbeat from " + worker + " for over 6 s and marks it down."));
-        if (now.term() > was.term()) {
-            sayOfController(
+        if (now.term() > previous.term()) {
+            describeController(
                     "Fence",
                     "starts term " + now.term() + " and fences the replicas"
                             + (reason.isEmpty() ? "." : ": " + reason + "."));
         }
-        if (!now.leader().isEmpty() && was.leader().isEmpty()) {
-            sayOfController(
+        if (!now.leader().isEmpty() && previous.leader().isEmpty()) {
+            describeController(
                     "Elect",
                     "elects %s for term %d: no voter has a more recent log.".formatted(now.leader(), now.term()));
         }
     }
 
-    private static Stream<String> added(List<String> was, List<String> now) {
-        return now.stream().filter(each -> !was.contains(each));
+    private static Stream<String> added(List<String> previous, List<String> now) {
+        return now.stream().filter(each -> !previous.contains(each));
     }
 
     void sent(String worker, String to, Message message) {
         switch (message) {
             case Message.Forward _ ->
-                say(worker, "", "forwards the call to " + to + ", the leader according to its partition map.");
+                describe(worker, "", "forwards the call to " + to + ", the leader according to its partition map.");
             case Message.ReplicationRequests all
             when all.requests().getFirst() instanceof Replication.LeaseRequest ->
-                say(
+                describe(
                         worker,
                         "Read",
                         hasLease(worker)
@@ -128,17 +129,17 @@ final class Narrator {
                                 : "requests a lease to confirm that it is still the leader.");
             case Message.ReplicationReplies all
             when all.replies().getFirst() instanceof Replication.LeaseGranted ->
-                say(worker, "Lease", "grants a lease: it will not help to elect another leader for 0.6 s.");
+                describe(worker, "Lease", "grants a lease: it will not help to elect another leader for 0.6 s.");
             case Message.ReplicationReplies all
             when all.replies().getFirst() instanceof Replication.Deposed deposed ->
-                say(
+                describe(
                         worker,
                         "Accept",
                         "is in term " + deposed.term() + " and rejects a message that " + to
                                 + " sent in an older term.");
             case Message.DirectiveReplies all
             when all.replies().getFirst() instanceof DirectiveReply.Fenced fenced ->
-                say(
+                describe(
                         worker,
                         "Fence",
                         "will ignore terms before %d, and reports that its log ends at #%d."
@@ -151,7 +152,7 @@ final class Narrator {
         if (request instanceof ClientRequest.Read
                 && hasLease(worker)
                 && recording.worker(worker).state() == WorkerScene.State.UP) {
-            say(
+            describe(
                     worker,
                     "Read",
                     recording.worker(worker).copy().leaseUntil() == Recording.NEVER
@@ -164,11 +165,11 @@ final class Narrator {
         return recording.worker(worker).copy().leaseUntil() > recording.now();
     }
 
-    private void say(String worker, String rule, String text) {
+    private void describe(String worker, String rule, String text) {
         recording.explain(worker, rule, worker + " " + text);
     }
 
-    private void sayOfController(String rule, String text) {
+    private void describeController(String rule, String text) {
         recording.explain(Recording.CONTROLLER, rule, "The controller " + text);
     }
 }

@@ -31,7 +31,7 @@ final class SceneReader {
     private static final long MAX_LEASE_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
     /** A replica view, valid until the worker starts, stops or runs another iteration. */
-    private record Cached(long changes, ReplicaView copy) {}
+    private record Cached(long changes, ReplicaView view) {}
 
     private final SimulatedCluster cluster;
     private final int partition;
@@ -57,13 +57,13 @@ final class SceneReader {
         long changes = worker.processEpoch() + worker.iterations();
         Cached last = cache.get(worker.id);
         if (last == null || last.changes() != changes) {
-            Optional<ReplicaView> copy = worker.isUp()
+            Optional<ReplicaView> view = worker.isUp()
                     ? worker.inspect(partition).map(replica -> running(worker, replica))
                     : worker.recoverable(partition).map(SceneReader::stopped);
-            last = new Cached(changes, copy.orElse(ReplicaView.NONE));
+            last = new Cached(changes, view.orElse(ReplicaView.NONE));
             cache.put(worker.id, last);
         }
-        return last.copy();
+        return last.view();
     }
 
     private ReplicaView running(SimulatedWorker worker, ReplicaInspector replica) {

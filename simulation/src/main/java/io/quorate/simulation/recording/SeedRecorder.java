@@ -45,9 +45,9 @@ public final class SeedRecorder {
             case Event.RequestReceived(long requestId, String worker, ClientRequest request)
             when !(request instanceof ClientRequest.Watch) && recorder.concerns(request) ->
                 calls.put(requestId, recording.call(worker, Captions.call(request)));
-            case Event.ResponseSent answered ->
-                Optional.ofNullable(calls.remove(answered.requestId()))
-                        .ifPresent(call -> recording.answer(call, Captions.answer(answered.answer())));
+            case Event.ResponseSent replied ->
+                Optional.ofNullable(calls.remove(replied.requestId()))
+                        .ifPresent(call -> recording.answer(call, Captions.answer(replied.answer())));
             case Event.StepCompleted _
             when recording.isFull() || recording.now() > untilMillis -> {
                 truncated = true;

@@ -16,22 +16,22 @@ public final class Availability {
     }
 
     /** Records the operation if it is a successful write. */
-    void add(int partition, Operation done) {
-        if (done.result() instanceof Result.Applied) {
-            List<Operation> here = successes.get(partition);
-            synchronized (here) {
-                here.add(done);
+    void add(int partition, Operation operation) {
+        if (operation.result() instanceof Result.Applied) {
+            List<Operation> writes = successes.get(partition);
+            synchronized (writes) {
+                writes.add(operation);
             }
         }
     }
 
     /** Whether a write that started after {@code nanos} has succeeded. */
     public boolean writtenSince(int partition, long nanos) {
-        List<Operation> here = successes.get(partition);
-        synchronized (here) {
+        List<Operation> writes = successes.get(partition);
+        synchronized (writes) {
             // Operations are appended roughly in order of completion, so only the newest need to be examined.
-            for (int i = here.size() - 1; i >= 0 && here.get(i).endNanos() - nanos > 0; i--) {
-                if (here.get(i).startNanos() - nanos > 0) {
+            for (int i = writes.size() - 1; i >= 0 && writes.get(i).endNanos() - nanos > 0; i--) {
+                if (writes.get(i).startNanos() - nanos > 0) {
                     return true;
                 }
             }
@@ -45,10 +45,10 @@ public final class Availability {
      */
     public long longestGapNanos(int partition, long fromNanos, long toNanos) {
         long[] ends;
-        List<Operation> here = successes.get(partition);
-        synchronized (here) {
-            ends = here.stream()
-                    .filter(done -> done.startNanos() - fromNanos > 0 && toNanos - done.endNanos() > 0)
+        List<Operation> writes = successes.get(partition);
+        synchronized (writes) {
+            ends = writes.stream()
+                    .filter(operation -> operation.startNanos() - fromNanos > 0 && toNanos - operation.endNanos() > 0)
                     .mapToLong(Operation::endNanos)
                     .sorted()
                     .toArray();

@@ -30,10 +30,10 @@ public final class ClientWorkload implements AutoCloseable {
     private static final long PROBE_PAUSE_MILLIS = 50;
     private static final int WRITES_PER_PROBE_KEY = 200;
     private static final int UNKNOWN_PER_PROBE_KEY = 4;
-    private static final Duration END_LIMIT = Duration.ofSeconds(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     private final KvClient kv;
-    private final HistoryRecorder journal;
+    private final HistoryRecorder recorder;
     private final Availability availability;
     private final KeySpace keys = new KeySpace();
     private final Set<String> probeKeys = ConcurrentHashMap.newKeySet();
@@ -42,9 +42,9 @@ public final class ClientWorkload implements AutoCloseable {
     private volatile Set<String> avoided = Set.of();
     private volatile boolean stopped;
 
-    public ClientWorkload(KvClient kv, HistoryRecorder journal, Availability availability) {
+    public ClientWorkload(KvClient kv, HistoryRecorder recorder, Availability availability) {
         this.kv = kv;
-        this.journal = journal;
+        this.recorder = recorder;
         this.availability = availability;
     }
 
@@ -64,18 +64,18 @@ public final class ClientWorkload implements AutoCloseable {
 
     private void runClient(int client, SplittableRandom random) {
         while (!stopped) {
-            KeySpace.ActiveKey use = keys.pick(random);
-            Operation done = call(client, random, use.key(), next(random, use));
-            keys.ended(use, done.result());
-            use.saw(done);
+            KeySpace.ActiveKey activeKey = keys.pick(random);
+            Operation operation = call(client, random, activeKey.key(), next(random, activeKey));
+            keys.onCompleted(activeKey, operation.result());
+            activeKey.observe(operation);
             long pauseMillis = random.nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-            Pause.millis(isAnswered(done) ? pauseMillis : pauseMillis * BACKOFF_FACTOR);
+            Pause.millis(hasOutcome(operation) ? pauseMillis : pauseMillis * BACKOFF_FACTOR);
         }
     }
 
     /** Clients back off after a failure, so that they do not starve restarting nodes of CPU. */
-    private static boolean isAnswered(Operation done) {
-        return !(done.result() instanceof Result.NotApplied || done.result() instanceof Result.Unknown);
+    private static boolean hasOutcome(Operation operation) {
+        return !(operation.result() instanceof Result.NotApplied || operation.result() instanceof Result.Unknown);
     }
 
     /**
@@ -83,26 +83,26 @@ public final class ClientWorkload implements AutoCloseable {
      */
     private Operation call(int client, SplittableRandom random, String key, Call call) {
         int first = random.nextInt(RunPlan.WORKERS.size());
-        boolean once = !(call instanceof Call.Read) && random.nextInt(100) < IDEMPOTENT_PERCENT;
-        if (!once) {
+        boolean idempotent = !(call instanceof Call.Read) && random.nextInt(100) < IDEMPOTENT_PERCENT;
+        if (!idempotent) {
             return call(client, RunPlan.WORKERS.get(first), key, call);
         }
-        List<String> request = new ArrayList<>();
+        List<String> workers = new ArrayList<>();
         for (int i = 0; i < Math.min(RunPlan.WORKERS.size(), MAX_ATTEMPTS); i++) {
-            request.add(RunPlan.WORKERS.get((first + i) % RunPlan.WORKERS.size()));
+            workers.add(RunPlan.WORKERS.get((first + i) % RunPlan.WORKERS.size()));
         }
-        Operation done = journal.callOnce(kv, client, request, key, call);
-        availability.add(partition(key), done);
-        return done;
+        Operation operation = recorder.callIdempotent(kv, client, workers, key, call);
+        availability.add(partition(key), operation);
+        return operation;
     }
 
-    private Call next(SplittableRandom random, KeySpace.ActiveKey use) {
+    private Call next(SplittableRandom random, KeySpace.ActiveKey activeKey) {
         int share = random.nextInt(100);
-        if (use.isCounted()) {
+        if (activeKey.isCounter()) {
             return share < 30 ? new Call.Read() : new Call.Add(random.nextLong(-3, 10));
         }
         if (share >= 70) {
-            Version expected = use.lastSeen();
+            Version expected = activeKey.lastSeen();
             return share < 95 ? new Call.PutIf(expected, value()) : new Call.DeleteIf(expected);
         }
         if (share < 45) {
@@ -116,9 +116,9 @@ public final class ClientWorkload implements AutoCloseable {
     }
 
     private Operation call(int client, String worker, String key, Call call) {
-        Operation done = journal.call(kv, client, worker, key, call);
-        availability.add(partition(key), done);
-        return done;
+        Operation operation = recorder.call(kv, client, worker, key, call);
+        availability.add(partition(key), operation);
+        return operation;
     }
 
     private int partition(String key) {
@@ -133,11 +133,11 @@ public final class ClientWorkload implements AutoCloseable {
             probeKeys.add(key);
             int unknown = 0;
             for (int i = 0; i < WRITES_PER_PROBE_KEY && unknown < UNKNOWN_PER_PROBE_KEY && !stopped; i++) {
-                List<String> request = probeTargets();
-                Operation done =
-                        call(client, request.get(Math.floorMod(turn++, request.size())), key, new Call.Put(value()));
-                unknown += done.result() instanceof Result.Unknown ? 1 : 0;
-                Pause.millis(isAnswered(done) ? PROBE_PAUSE_MILLIS : PROBE_PAUSE_MILLIS * 2);
+                List<String> workers = probeTargets();
+                Operation operation =
+                        call(client, workers.get(Math.floorMod(turn++, workers.size())), key, new Call.Put(value()));
+                unknown += operation.result() instanceof Result.Unknown ? 1 : 0;
+                Pause.millis(hasOutcome(operation) ? PROBE_PAUSE_MILLIS : PROBE_PAUSE_MILLIS * 2);
             }
         }
     }
@@ -177,7 +177,7 @@ public final class ClientWorkload implements AutoCloseable {
         stopped = true;
         try {
             for (Thread thread : threads) {
-                thread.join(END_LIMIT);
+                thread.join(STOP_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

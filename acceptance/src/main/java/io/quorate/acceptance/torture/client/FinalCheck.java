@@ -21,21 +21,21 @@ import java.util.stream.IntStream;
 
 /** The check at the end of a run: every key is readable, and all its replicas agree. */
 public final class FinalCheck {
-    private static final Duration KEY_LIMIT = Duration.ofSeconds(30);
+    private static final Duration KEY_TIMEOUT = Duration.ofSeconds(30);
     private static final int READERS = 16;
     private static final int MAX_DIFFERENCES = 20;
 
     private final KvClient kv;
-    private final HistoryRecorder journal;
+    private final HistoryRecorder recorder;
     private final ControllerView view;
-    private final Violations findings;
-    private volatile PartitionHealth standing = PartitionHealth.UNKNOWN;
+    private final Violations violations;
+    private volatile PartitionHealth health = PartitionHealth.UNKNOWN;
 
-    public FinalCheck(KvClient kv, HistoryRecorder journal, ControllerView view, Violations findings) {
+    public FinalCheck(KvClient kv, HistoryRecorder recorder, ControllerView view, Violations violations) {
         this.kv = kv;
-        this.journal = journal;
+        this.recorder = recorder;
         this.view = view;
-        this.findings = findings;
+        this.violations = violations;
     }
 
     /**
@@ -44,16 +44,16 @@ public final class FinalCheck {
      * @param firstClient the first unused client number
      */
     public void run(List<String> keys, int firstClient) {
-        standing = view.partitionHealth();
+        health = view.partitionHealth();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<List<String>>> readers = IntStream.range(0, READERS)
                     .mapToObj(reader -> threads.submit(() -> differences(firstClient + reader, keys, reader)))
                     .toList();
             List<String> differences =
                     readers.stream().flatMap(reader -> result(reader).stream()).toList();
-            differences.stream().limit(MAX_DIFFERENCES).forEach(findings::violation);
+            differences.stream().limit(MAX_DIFFERENCES).forEach(violations::violation);
             if (differences.size() > MAX_DIFFERENCES) {
-                findings.violation(differences.size() - MAX_DIFFERENCES + " more keys differ or cannot be read");
+                violations.violation(differences.size() - MAX_DIFFERENCES + " more keys differ or cannot be read");
             }
         }
     }
@@ -79,27 +79,27 @@ public final class FinalCheck {
 
     /** Retries until the replicas of the key agree, and returns the remaining difference on timeout. */
     private Optional<String> difference(int client, String key) {
-        String[] wrong = {""};
-        ControllerView.await(KEY_LIMIT, () -> {
-            wrong[0] = currentDifference(client, key);
-            if (!wrong[0].isEmpty()) {
+        String[] difference = {""};
+        ControllerView.await(KEY_TIMEOUT, () -> {
+            difference[0] = currentDifference(client, key);
+            if (!difference[0].isEmpty()) {
                 // A replica may have moved meanwhile.
-                standing = view.partitionHealth();
+                health = view.partitionHealth();
             }
-            return wrong[0].isEmpty();
+            return difference[0].isEmpty();
         });
-        return Optional.of(wrong[0]).filter(each -> !each.isEmpty());
+        return Optional.of(difference[0]).filter(each -> !each.isEmpty());
     }
 
     private String currentDifference(int client, String key) {
         List<String> workers = RunPlan.WORKERS;
-        String request = workers.get(Math.floorMod(key.hashCode(), workers.size()));
-        Operation read = journal.call(kv, client, request, key, new Call.Read());
+        String gateway = workers.get(Math.floorMod(key.hashCode(), workers.size()));
+        Operation read = recorder.call(kv, client, gateway, key, new Call.Read());
         if (!(read.result() instanceof Result.ReadValue(Optional<String> value, var _))) {
             return key + " cannot be read although the cluster is healthy";
         }
         int partition = new Partitioning(RunPlan.PARTITIONS).of(Bytes.utf8(key));
-        Set<String> replicas = standing.replicas().getOrDefault(partition, Set.of());
+        Set<String> replicas = health.replicas().getOrDefault(partition, Set.of());
         for (String worker : replicas) {
             Optional<Result.ReadValue> local = kv.readLocal(worker, key);
             if (local.isEmpty()) {

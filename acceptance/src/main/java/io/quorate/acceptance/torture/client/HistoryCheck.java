@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /** Checks a history file for linearizability, key by key, so that every violating key is reported. */
 public final class HistoryCheck {
-    private static final int LINES_AT_A_TIME = 50_000;
+    private static final int BATCH_LINES = 50_000;
     private static final int MAX_EXPLAINED = 5;
 
     private HistoryCheck() {}
@@ -35,8 +35,8 @@ public final class HistoryCheck {
     private static Map<String, List<Operation>> byKey(Path file) throws IOException {
         Map<String, List<Operation>> keys = new TreeMap<>();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
-            for (List<String> some = some(lines); !some.isEmpty(); some = some(lines)) {
-                HistoryCodec.read(new StringReader(String.join("\n", some)))
+            for (List<String> readBatch = readBatch(lines); !readBatch.isEmpty(); readBatch = readBatch(lines)) {
+                HistoryCodec.read(new StringReader(String.join("\n", readBatch)))
                         .operations()
                         .forEach(operation -> keys.computeIfAbsent(operation.key(), _ -> new ArrayList<>())
                                 .add(operation));
@@ -45,15 +45,15 @@ public final class HistoryCheck {
         return keys;
     }
 
-    private static List<String> some(BufferedReader lines) throws IOException {
-        List<String> some = new ArrayList<>();
+    private static List<String> readBatch(BufferedReader lines) throws IOException {
+        List<String> readBatch = new ArrayList<>();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            some.add(line);
-            if (some.size() == LINES_AT_A_TIME) {
+            readBatch.add(line);
+            if (readBatch.size() == BATCH_LINES) {
                 break;
             }
         }
-        return some;
+        return readBatch;
     }
 
     private static HistoryVerdict verdict(Map<String, List<Operation>> keys) {
@@ -65,16 +65,16 @@ public final class HistoryCheck {
             calls += operations.size();
             switch (checker.check(new History(operations))) {
                 case Verdict.Linearizable() -> {}
-                case Verdict.NotLinearizable broken -> violations.add(text(broken, violations.size()));
+                case Verdict.NotLinearizable violation -> violations.add(text(violation, violations.size()));
                 case Verdict.Undecided(String key, long steps) -> undecided.add(key + " after " + steps + " steps");
             }
         }
         return new HistoryVerdict(keys.size(), calls, violations, undecided);
     }
 
-    private static String text(Verdict.NotLinearizable broken, int explained) {
+    private static String text(Verdict.NotLinearizable violation, int explained) {
         return explained < MAX_EXPLAINED
-                ? String.join("\n  ", broken.explanation())
-                : broken.explanation().getFirst();
+                ? String.join("\n  ", violation.explanation())
+                : violation.explanation().getFirst();
     }
 }

@@ -28,7 +28,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final Path file;
     private final BufferedWriter lines;
     private final AtomicLong ids = new AtomicLong();
-    private final Map<String, Map<String, Long>> tally = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<String, Long>> counts = new ConcurrentSkipListMap<>();
 
     public HistoryRecorder(Path file) {
         this.file = file;
@@ -46,8 +46,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Executes an idempotent write, retrying on the next worker while its outcome is unknown. */
-    Operation callOnce(KvClient kv, int client, List<String> workers, String key, Call call) {
-        return write(client, key, call, () -> kv.callOnce(workers, key, call));
+    Operation callIdempotent(KvClient kv, int client, List<String> workers, String key, Call call) {
+        return write(client, key, call, () -> kv.callIdempotent(workers, key, call));
     }
 
     /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */
@@ -61,27 +61,27 @@ public final class HistoryRecorder implements AutoCloseable {
                     state.name(),
                     key,
                     new Call.Read(),
-                    state.beganNanos(),
-                    state.endedNanos(),
+                    state.startNanos(),
+                    state.endNanos(),
                     found));
         }
         return keys.size();
     }
 
-    private Operation write(int client, String key, Call call, Supplier<Result> made) {
+    private Operation write(int client, String key, Call call, Supplier<Result> action) {
         long startNanos = System.nanoTime();
-        Result result = made.get();
+        Result result = action.get();
         long endNanos = result instanceof Result.Unknown ? Operation.NEVER : System.nanoTime();
         Operation operation =
                 new Operation(ids.incrementAndGet(), "client-" + client, key, call, startNanos, endNanos, result);
         count(operation);
-        if (!isUnansweredRead(operation)) {
+        if (!isFailedRead(operation)) {
             write(operation);
         }
         return operation;
     }
 
-    private static boolean isUnansweredRead(Operation operation) {
+    private static boolean isFailedRead(Operation operation) {
         return operation.call() instanceof Call.Read && !(operation.result() instanceof Result.ReadValue);
     }
 
@@ -98,7 +98,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private void count(Operation operation) {
-        tally.computeIfAbsent(name(operation.call()), _ -> new ConcurrentSkipListMap<>())
+        counts.computeIfAbsent(name(operation.call()), _ -> new ConcurrentSkipListMap<>())
                 .merge(name(operation), 1L, Long::sum);
     }
 
@@ -114,7 +114,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private static String name(Operation operation) {
-        if (isUnansweredRead(operation)) {
+        if (isFailedRead(operation)) {
             return "unanswered";
         }
         return switch (operation.result()) {
@@ -127,8 +127,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Returns the operation counts by type and outcome. */
-    public Map<String, Map<String, Long>> tally() {
-        return Collections.unmodifiableMap(tally);
+    public Map<String, Map<String, Long>> counts() {
+        return Collections.unmodifiableMap(counts);
     }
 
     /** Flushes and closes the history file. */

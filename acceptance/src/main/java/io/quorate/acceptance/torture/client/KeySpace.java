@@ -24,14 +24,14 @@ final class KeySpace {
     private static final int HOT_SLOTS = 16;
     private static final int MAX_CALLS = 200;
     private static final int MAX_UNKNOWN = 8;
-    private static final int COUNTED_EVERY = 8;
+    private static final int COUNTER_EVERY = 8;
 
     private final AtomicReferenceArray<ActiveKey> slots = new AtomicReferenceArray<>(SLOTS);
     private final Set<String> all = ConcurrentHashMap.newKeySet();
 
     KeySpace() {
         for (int slot = 0; slot < SLOTS; slot++) {
-            slots.set(slot, use(slot, 0));
+            slots.set(slot, activate(slot, 0));
         }
     }
 
@@ -55,8 +55,8 @@ final class KeySpace {
         }
 
         /** Whether the key is a counter, which is only read and incremented. */
-        boolean isCounted() {
-            return slot % COUNTED_EVERY == 0;
+        boolean isCounter() {
+            return slot % COUNTER_EVERY == 0;
         }
 
         /** The version that a client last saw. It may be stale; it only makes some conditional writes succeed. */
@@ -65,11 +65,11 @@ final class KeySpace {
         }
 
         /** Updates the last seen version from a completed operation. */
-        void saw(Operation done) {
-            switch (done.result()) {
+        void observe(Operation operation) {
+            switch (operation.result()) {
                 case Result.ReadValue(var _, Optional<Revision> revision) -> lastSeen = version(revision);
                 case Result.Applied(Optional<Revision> revision, var _, var _) ->
-                    lastSeen = done.call() instanceof Call.Delete || done.call() instanceof Call.DeleteIf
+                    lastSeen = operation.call() instanceof Call.Delete || operation.call() instanceof Call.DeleteIf
                             ? new Version.Absent()
                             : version(revision);
                 case Result.ConditionFailed(Version current) -> lastSeen = current;
@@ -82,7 +82,7 @@ final class KeySpace {
         }
     }
 
-    private ActiveKey use(int slot, int generation) {
+    private ActiveKey activate(int slot, int generation) {
         String key = "t/" + slot + "/" + generation;
         all.add(key);
         return new ActiveKey(key, slot, generation);
@@ -94,11 +94,11 @@ final class KeySpace {
     }
 
     /** Counts a completed operation, and retires the key when it reaches a limit. */
-    void ended(ActiveKey use, Result result) {
-        int unknown = result instanceof Result.Unknown ? use.unknown.incrementAndGet() : use.unknown.get();
-        if (use.calls.incrementAndGet() >= MAX_CALLS || unknown >= MAX_UNKNOWN) {
-            if (slots.get(use.slot) == use) {
-                slots.compareAndSet(use.slot, use, use(use.slot, use.generation + 1));
+    void onCompleted(ActiveKey activeKey, Result result) {
+        int unknown = result instanceof Result.Unknown ? activeKey.unknown.incrementAndGet() : activeKey.unknown.get();
+        if (activeKey.calls.incrementAndGet() >= MAX_CALLS || unknown >= MAX_UNKNOWN) {
+            if (slots.get(activeKey.slot) == activeKey) {
+                slots.compareAndSet(activeKey.slot, activeKey, activate(activeKey.slot, activeKey.generation + 1));
             }
         }
     }

@@ -54,18 +54,18 @@ public final class KvClient {
      * Sends a write with one idempotency key to each worker in turn, until its outcome is known or all workers have
      * been tried.
      */
-    Result callOnce(List<String> workers, String key, Call call) {
+    Result callIdempotent(List<String> workers, String key, Call call) {
         Optional<String> idempotencyKey = Optional.of(UUID.randomUUID().toString());
         Result result = call(workers.getFirst(), key, call, idempotencyKey);
-        boolean open = result instanceof Result.Unknown;
+        boolean unresolved = result instanceof Result.Unknown;
         for (String worker : workers.subList(1, workers.size())) {
-            if (!open) {
+            if (!unresolved) {
                 return result;
             }
             result = call(worker, key, call, idempotencyKey);
-            open = result instanceof Result.Unknown || result instanceof Result.NotApplied;
+            unresolved = result instanceof Result.Unknown || result instanceof Result.NotApplied;
         }
-        return open ? new Result.Unknown() : result;
+        return unresolved ? new Result.Unknown() : result;
     }
 
     private Result call(String worker, String key, Call call, Optional<String> idempotencyKey) {
@@ -76,7 +76,7 @@ public final class KvClient {
             return call instanceof Call.Read ? ofRead(response) : ofWrite(response, call);
         } catch (ConnectException | HttpConnectTimeoutException neverSent) {
             return new Result.NotApplied();
-        } catch (IOException unanswered) {
+        } catch (IOException e) {
             return new Result.Unknown();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -85,34 +85,35 @@ public final class KvClient {
     }
 
     private HttpRequest request(String worker, String key, Call call, Optional<String> idempotencyKey) {
-        HttpRequest.Builder to = to(worker, key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
-        idempotencyKey.ifPresent(text -> to.header("Idempotency-Key", text));
+        HttpRequest.Builder builder =
+                builderFor(worker, key, call instanceof Call.Add(long amount) ? "?add=" + amount : "");
+        idempotencyKey.ifPresent(text -> builder.header("Idempotency-Key", text));
         return switch (call) {
             case Call.Read() ->
-                to.header("Accept", "application/octet-stream").GET().build();
-            case Call.Put(String value) -> put(to, value);
-            case Call.Delete() -> to.DELETE().build();
-            case Call.PutIf(Version expected, String value) -> put(conditional(to, expected), value);
+                builder.header("Accept", "application/octet-stream").GET().build();
+            case Call.Put(String value) -> put(builder, value);
+            case Call.Delete() -> builder.DELETE().build();
+            case Call.PutIf(Version expected, String value) -> put(conditional(builder, expected), value);
             case Call.DeleteIf(Version expected) ->
-                conditional(to, expected).DELETE().build();
-            case Call.Add _ -> to.POST(BodyPublishers.noBody()).build();
+                conditional(builder, expected).DELETE().build();
+            case Call.Add _ -> builder.POST(BodyPublishers.noBody()).build();
         };
     }
 
-    private static HttpRequest put(HttpRequest.Builder to, String value) {
-        return to.header("Content-Type", "text/plain")
+    private static HttpRequest put(HttpRequest.Builder builder, String value) {
+        return builder.header("Content-Type", "text/plain")
                 .PUT(BodyPublishers.ofString(value))
                 .build();
     }
 
-    private static HttpRequest.Builder conditional(HttpRequest.Builder to, Version expected) {
+    private static HttpRequest.Builder conditional(HttpRequest.Builder builder, Version expected) {
         return switch (expected) {
-            case Version.Absent() -> to.header("If-None-Match", "*");
-            case Version.At(Revision revision) -> to.header("If-Match", '"' + revision.toString() + '"');
+            case Version.Absent() -> builder.header("If-None-Match", "*");
+            case Version.At(Revision revision) -> builder.header("If-Match", '"' + revision.toString() + '"');
         };
     }
 
-    private HttpRequest.Builder to(String worker, String key, String query) {
+    private HttpRequest.Builder builderFor(String worker, String key, String query) {
         String encoded = URLEncoder.encode(key, StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(URI.create(addresses.apply(worker) + "/kv/" + encoded + query))
                 .timeout(RESPONSE_TIMEOUT);
@@ -181,7 +182,7 @@ public final class KvClient {
 
     /** Reads the key from the worker's local replica. Returns empty if the worker does not serve the read. */
     Optional<Result.ReadValue> readLocal(String worker, String key) {
-        HttpRequest request = to(worker, key, "?consistency=local")
+        HttpRequest request = builderFor(worker, key, "?consistency=local")
                 .header("Accept", "application/octet-stream")
                 .GET()
                 .build();
@@ -189,7 +190,7 @@ public final class KvClient {
             return ofRead(http.send(request, BodyHandlers.ofString())) instanceof Result.ReadValue read
                     ? Optional.of(read)
                     : Optional.empty();
-        } catch (IOException unanswered) {
+        } catch (IOException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -8,6 +8,6 @@ import java.util.Map;
  * in which the point was taken, so a restore is added to the history as such reads and checked with it.
  *
  * @param name the client name of these reads
- * @param beganNanos the start of the restore point's interval, on the history's clock
+ * @param startNanos the start of the restore point's interval, on the history's clock
  */
-public record RestoredState(String name, long beganNanos, long endedNanos, Map<String, Result.ReadValue> keys) {}
+public record RestoredState(String name, long startNanos, long endNanos, Map<String, Result.ReadValue> keys) {}

@@ -46,17 +46,17 @@ public final class ControllerView {
     }
 
     /** Starts a backup and returns whether the controller accepted the request. */
-    public boolean startBackup(Map<String, ?> wanted) {
+    public boolean startBackup(Map<String, ?> request) {
         return active().flatMap(id -> send(to(id, "/admin/backup")
                         .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(MAPPER.writeValueAsString(wanted)))))
+                        .POST(BodyPublishers.ofString(MAPPER.writeValueAsString(request)))))
                 .isPresent();
     }
 
     /** Returns the time of the newest restore point, if a controller reports one. */
     public Optional<Instant> newestRestorePoint() {
         return getFromAny("/admin/backup")
-                .flatMap(standing -> standing.at("/backup/newest").stringValueOpt())
+                .flatMap(health -> health.at("/backup/newest").stringValueOpt())
                 .map(Instant::parse);
     }
 
@@ -71,20 +71,20 @@ public final class ControllerView {
     /**
      * Waits until all partitions are healthy and all workers are up. Returns the remaining problem, or an empty string.
      */
-    public String awaitHealthy(Duration limit) {
-        String[] missing = {""};
-        await(limit, () -> {
+    public String awaitHealthy(Duration timeout) {
+        String[] problem = {""};
+        await(timeout, () -> {
             PartitionHealth now = partitionHealth();
             long up = now.isHealthy() ? workersUp() : 0;
-            missing[0] = now.isHealthy() && up < RunPlan.WORKERS.size() ? up + " workers are up" : now.missing();
-            return missing[0].isEmpty();
+            problem[0] = now.isHealthy() && up < RunPlan.WORKERS.size() ? up + " workers are up" : now.problem();
+            return problem[0].isEmpty();
         });
-        return missing[0];
+        return problem[0];
     }
 
     /** Polls a condition and returns whether it became true within the limit. */
-    public static boolean await(Duration limit, BooleanSupplier condition) {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+    public static boolean await(Duration timeout, BooleanSupplier condition) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
                 return false;
@@ -112,7 +112,7 @@ public final class ControllerView {
         try {
             HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
             return response.statusCode() == 200 ? Optional.of(MAPPER.readTree(response.body())) : Optional.empty();
-        } catch (IOException | JacksonException unanswered) {
+        } catch (IOException | JacksonException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

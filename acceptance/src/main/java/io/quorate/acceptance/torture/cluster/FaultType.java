@@ -30,13 +30,13 @@ public enum FaultType {
     TARGET_AWAY;
 
     /** The name on the command line. */
-    public String written() {
+    public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     public static Optional<FaultType> named(String text) {
         return Arrays.stream(values())
-                .filter(kind -> kind.written().equals(text))
+                .filter(kind -> kind.cliName().equals(text))
                 .findFirst();
     }
 }

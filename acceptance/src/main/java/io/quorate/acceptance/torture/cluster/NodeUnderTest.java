@@ -20,10 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A controller or worker process. This class signals only the process that it started. */
 public final class NodeUnderTest {
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
-    private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     /** The time that a failing process has to close its resources and exit. */
-    private static final Duration ENDING_LIMIT = Duration.ofSeconds(15);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
 
     private static final String SNAPSHOT = "snapshot";
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -37,7 +37,7 @@ public final class NodeUnderTest {
     private boolean exitRequested;
     private boolean exitAllowed;
     private long exitAllowedUntilNanos;
-    private boolean over;
+    private boolean closed;
 
     /**
      * @param directory the directory for the log and {@code process.json}
@@ -59,7 +59,7 @@ public final class NodeUnderTest {
 
     /** Starts the process unless it is running. */
     public synchronized void start() {
-        if (over || isRunning()) {
+        if (closed || isRunning()) {
             return;
         }
         try {
@@ -73,22 +73,22 @@ public final class NodeUnderTest {
             exitRequested = false;
             exitAllowed = false;
             exitAllowedUntilNanos = System.nanoTime();
-            Files.writeString(directory.resolve("process.json"), MAPPER.writeValueAsString(named(started)) + "\n");
+            Files.writeString(directory.resolve("process.json"), MAPPER.writeValueAsString(describe(started)) + "\n");
             var _ = started.onExit().thenAccept(this::onExit);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private NodeProcess named(Process started) {
+    private NodeProcess describe(Process started) {
         long startMillis =
                 started.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
         return new NodeProcess(started.pid(), startMillis, command);
     }
 
-    private void onExit(Process which) {
+    private void onExit(Process exited) {
         synchronized (this) {
-            if (exitRequested || exitAllowed || !which.equals(process)) {
+            if (exitRequested || exitAllowed || !exited.equals(process)) {
                 return;
             }
             if (System.nanoTime() - exitAllowedUntilNanos < 0) {
@@ -99,7 +99,7 @@ public final class NodeUnderTest {
             exitRequested = true;
         }
         onUnexpectedExit.accept(
-                id + " exited unexpectedly with code " + which.exitValue() + "; last log line: " + lastLine());
+                id + " exited unexpectedly with code " + exited.exitValue() + "; last log line: " + lastLine());
     }
 
     synchronized boolean isRunning() {
@@ -118,14 +118,14 @@ public final class NodeUnderTest {
 
     /** Sends SIGKILL and prevents restarts. */
     synchronized void beginFinalKill() {
-        over = true;
+        closed = true;
         beginKill();
     }
 
     /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         beginKill();
-        awaitEnd(KILL_LIMIT);
+        awaitExit(KILL_TIMEOUT);
     }
 
     /** Shuts the process down gracefully and returns whether it exited in time. */
@@ -135,7 +135,7 @@ public final class NodeUnderTest {
             exitRequested = true;
         }
         running.ifPresent(each -> signal(each, Signals.Signal.TERM));
-        boolean inTime = awaitEnd(STOP_LIMIT);
+        boolean inTime = awaitExit(STOP_TIMEOUT);
         kill();
         return inTime;
     }
@@ -156,13 +156,13 @@ public final class NodeUnderTest {
     /** Ends the period in which an exit is allowed. The process is restarted if it has exited or does so shortly. */
     public synchronized void restartAfterAllowedExit() {
         exitAllowed = false;
-        exitAllowedUntilNanos = System.nanoTime() + ENDING_LIMIT.toNanos();
+        exitAllowedUntilNanos = System.nanoTime() + EXIT_TIMEOUT.toNanos();
         start();
     }
 
     private synchronized Optional<NodeProcess> current() {
         Process running = process;
-        return running != null && running.isAlive() ? Optional.of(named(running)) : Optional.empty();
+        return running != null && running.isAlive() ? Optional.of(describe(running)) : Optional.empty();
     }
 
     private static void signal(NodeProcess process, Signals.Signal signal) {
@@ -173,13 +173,13 @@ public final class NodeUnderTest {
         }
     }
 
-    private boolean awaitEnd(Duration limit) {
+    private boolean awaitExit(Duration timeout) {
         Process current;
         synchronized (this) {
             current = process;
         }
         try {
-            return current == null || current.waitFor(limit);
+            return current == null || current.waitFor(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

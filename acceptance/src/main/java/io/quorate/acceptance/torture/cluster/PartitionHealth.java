@@ -11,9 +11,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param leaders the leader of each partition that has one
  * @param replicas the workers with a full replica of each partition
- * @param missing a description of what is unhealthy; empty if the cluster is healthy
+ * @param problem a description of what is unhealthy; empty if the cluster is healthy
  */
-public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<String>> replicas, String missing) {
+public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<String>> replicas, String problem) {
     public static final PartitionHealth UNKNOWN = new PartitionHealth(Map.of(), Map.of(), "no controller responds");
 
     /** Parses the response of {@code GET /partitions}. */
@@ -33,19 +33,19 @@ public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<Str
             replicas.put(partition, workers);
         }
         JsonNode summary = document.path("summary");
-        boolean whole = replicas.size() == RunPlan.PARTITIONS
+        boolean healthy = replicas.size() == RunPlan.PARTITIONS
                 && leaders.size() == RunPlan.PARTITIONS
                 && isZero(summary, "underReplicated")
                 && isZero(summary, "leaderless")
                 && isZero(summary, "moving");
-        return new PartitionHealth(leaders, replicas, whole ? "" : stuck(document));
+        return new PartitionHealth(leaders, replicas, healthy ? "" : describeProblems(document));
     }
 
     private static boolean isZero(JsonNode summary, String member) {
         return summary.path(member).asInt(-1) == 0;
     }
 
-    private static String stuck(JsonNode document) {
+    private static String describeProblems(JsonNode document) {
         StringBuilder text = new StringBuilder(document.path("summary").toString());
         for (JsonNode each : document.path("partitions")) {
             if (!each.path("detail").asString("").isEmpty()) {
@@ -58,7 +58,7 @@ public record PartitionHealth(Map<Integer, String> leaders, Map<Integer, Set<Str
 
     /** Whether every partition has a leader and all its replicas, and no replica is moving. */
     public boolean isHealthy() {
-        return missing.isEmpty();
+        return problem.isEmpty();
     }
 
     /** Returns the partitions led by any of these workers. */

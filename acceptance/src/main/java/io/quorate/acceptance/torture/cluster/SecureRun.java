@@ -35,11 +35,11 @@ public final class SecureRun {
     private static final List<String> MODES = List.of("optional", "required", "optional", "off", "required");
 
     private final Path directory;
-    private final CertificateAuthority authority;
+    private final CertificateAuthority ca;
 
-    private SecureRun(Path directory, CertificateAuthority authority) {
+    private SecureRun(Path directory, CertificateAuthority ca) {
         this.directory = directory;
-        this.authority = authority;
+        this.ca = ca;
     }
 
     static SecureRun in(Path directory) {
@@ -53,14 +53,14 @@ public final class SecureRun {
     }
 
     /** Issues a node's certificate and returns its security settings. */
-    Map<Setting, String> certify(String id, String host) {
+    Map<Setting, String> issueCertificate(String id, String host) {
         boolean isWorker = id.startsWith("w");
         Path own = directory.resolve(id);
         try {
             new PemDirectory(own)
                     .write(
-                            authority,
-                            authority.issue(
+                            ca,
+                            ca.issue(
                                     new Subject(isWorker ? Subject.Kind.WORKER : Subject.Kind.CONTROLLER, id),
                                     List.of(host),
                                     VALIDITY));
@@ -88,21 +88,21 @@ public final class SecureRun {
     }
 
     /** Steps through the security modes under load, spread evenly over the given duration. */
-    public void switchModes(TorturedCluster cluster, HttpClient http, Duration howLong, Consumer<String> events) {
-        for (int move = 0; move < MODES.size(); move++) {
-            Pause.millis(howLong.toMillis() / (MODES.size() + 1));
-            String security = MODES.get(move);
-            boolean moved =
-                    ControllerView.await(howLong, () -> Pause.millis(PAUSE_MILLIS) && isSet(cluster, http, security));
-            events.accept("security is " + (moved ? "" : "not ") + security);
+    public void switchModes(TorturedCluster cluster, HttpClient http, Duration duration, Consumer<String> events) {
+        for (int step = 0; step < MODES.size(); step++) {
+            Pause.millis(duration.toMillis() / (MODES.size() + 1));
+            String security = MODES.get(step);
+            boolean switched =
+                    ControllerView.await(duration, () -> Pause.millis(PAUSE_MILLIS) && trySet(cluster, http, security));
+            events.accept("security is " + (switched ? "" : "not ") + security);
         }
     }
 
-    private static boolean isSet(TorturedCluster cluster, HttpClient http, String security) {
-        return RunPlan.CONTROLLERS.stream().anyMatch(id -> isSet(cluster.address(id), http, security));
+    private static boolean trySet(TorturedCluster cluster, HttpClient http, String security) {
+        return RunPlan.CONTROLLERS.stream().anyMatch(id -> trySet(cluster.address(id), http, security));
     }
 
-    private static boolean isSet(String controller, HttpClient http, String security) {
+    private static boolean trySet(String controller, HttpClient http, String security) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(controller + "/admin/settings"))
                 .header("Content-Type", "application/json")
                 .timeout(RESPONSE_TIMEOUT)
@@ -110,7 +110,7 @@ public final class SecureRun {
                 .build();
         try {
             return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException unanswered) {
+        } catch (IOException e) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

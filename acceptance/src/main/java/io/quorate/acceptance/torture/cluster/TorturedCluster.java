@@ -23,7 +23,7 @@ public final class TorturedCluster implements AutoCloseable {
     /** A worker with less free space than this rejects new values. */
     public static final long DISK_RESERVE_BYTES = 48L << 20;
 
-    private static final int PEER_DISTANCE = 1_000;
+    private static final int PEER_PORT_OFFSET = 1_000;
     private static final int CONTROLLER_STEP = 100;
 
     private final RunPlan plan;
@@ -61,7 +61,7 @@ public final class TorturedCluster implements AutoCloseable {
         int number = Integer.parseInt(id.substring(1));
         boolean worker = id.startsWith("w");
         int http = worker ? plan.port() + number : plan.port() + (number - 1) * CONTROLLER_STEP;
-        return new NodePlan(id, worker ? Role.WORKER : Role.CONTROLLER, http, http + PEER_DISTANCE);
+        return new NodePlan(id, worker ? Role.WORKER : Role.CONTROLLER, http, http + PEER_PORT_OFFSET);
     }
 
     private Map<Setting, String> flags(String id) {
@@ -69,7 +69,7 @@ public final class TorturedCluster implements AutoCloseable {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.ID, id);
         flags.put(Setting.HOST, network.host(id));
-        secure.ifPresent(run -> flags.putAll(run.certify(id, network.host(id))));
+        secure.ifPresent(run -> flags.putAll(run.issueCertificate(id, network.host(id))));
         flags.put(Setting.ADDRESS, advertised(id));
         flags.put(Setting.PORT, Integer.toString(node.httpPort()));
         flags.put(Setting.PEER_PORT, Integer.toString(node.peerPort()));

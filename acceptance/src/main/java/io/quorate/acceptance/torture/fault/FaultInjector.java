@@ -22,71 +22,71 @@ import java.util.SplittableRandom;
 
 /** Injects faults of each type. */
 public final class FaultInjector {
-    private static final Duration REPLACED_LIMIT = Duration.ofSeconds(40);
+    private static final Duration REPLACEMENT_TIMEOUT = Duration.ofSeconds(40);
     private static final long LEFT_ON_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
 
     private final TorturedCluster cluster;
     private final ControllerView view;
     private final NetworkPartitions cuts;
     private final Optional<SmallDisk> smallDisk;
-    private final Violations findings;
+    private final Violations violations;
 
     public FaultInjector(
             TorturedCluster cluster,
             ControllerView view,
             Network network,
             Optional<SmallDisk> smallDisk,
-            Violations findings) {
+            Violations violations) {
         this.cluster = cluster;
         this.view = view;
         this.cuts = new NetworkPartitions(network);
         this.smallDisk = smallDisk;
-        this.findings = findings;
+        this.violations = violations;
     }
 
     /**
      * Injects a fault.
      *
      * @param random determines the target and the duration
-     * @param spared nodes that must not be targeted
+     * @param excluded nodes that must not be targeted
      */
-    ActiveFault inject(FaultType kind, SplittableRandom random, Set<String> spared) {
+    ActiveFault inject(FaultType kind, SplittableRandom random, Set<String> excluded) {
         return switch (kind) {
-            case KILL -> kill(random, worker(random, spared));
+            case KILL -> kill(random, worker(random, excluded));
             case KILL_ALL -> killAll(random);
-            case KILL_CONTROLLER -> killController(random, activeController(random, spared));
-            case PAUSE -> pause(kind, random, worker(random, spared));
-            case PAUSE_CONTROLLER -> pause(kind, random, controller(random, spared));
-            case LOSE_DISK -> loseDisk(random, worker(random, spared));
+            case KILL_CONTROLLER -> killController(random, activeController(random, excluded));
+            case PAUSE -> pause(kind, random, worker(random, excluded));
+            case PAUSE_CONTROLLER -> pause(kind, random, controller(random, excluded));
+            case LOSE_DISK -> loseDisk(random, worker(random, excluded));
             case OLD_DISK -> oldDisk(random);
-            case RESTART -> restart(random, worker(random, spared));
-            case CUT -> cuts.begin(random, worker(random, spared), activeController(random, spared));
+            case RESTART -> restart(random, worker(random, excluded));
+            case CUT -> cuts.begin(random, worker(random, excluded), activeController(random, excluded));
             case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
             case TARGET_AWAY -> targetAway(random);
         };
     }
 
-    private NodeUnderTest worker(SplittableRandom random, Set<String> spared) {
-        return oneOf(RunPlan.WORKERS, random, spared);
+    private NodeUnderTest worker(SplittableRandom random, Set<String> excluded) {
+        return oneOf(RunPlan.WORKERS, random, excluded);
     }
 
-    private NodeUnderTest controller(SplittableRandom random, Set<String> spared) {
-        NodeUnderTest active = activeController(random, spared);
-        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, spared);
+    private NodeUnderTest controller(SplittableRandom random, Set<String> excluded) {
+        NodeUnderTest active = activeController(random, excluded);
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
         return random.nextInt(3) > 0 ? active : any;
     }
 
-    private NodeUnderTest activeController(SplittableRandom random, Set<String> spared) {
-        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, spared);
+    private NodeUnderTest activeController(SplittableRandom random, Set<String> excluded) {
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
         return view.active()
-                .filter(id -> !spared.contains(id))
+                .filter(id -> !excluded.contains(id))
                 .map(cluster::node)
                 .orElse(any);
     }
 
-    private NodeUnderTest oneOf(List<String> ids, SplittableRandom random, Set<String> spared) {
+    private NodeUnderTest oneOf(List<String> ids, SplittableRandom random, Set<String> excluded) {
         List<String> candidates =
-                ids.stream().filter(id -> !spared.contains(id)).toList();
+                ids.stream().filter(id -> !excluded.contains(id)).toList();
         return cluster.node(candidates.get(random.nextInt(candidates.size())));
     }
 
@@ -109,10 +109,10 @@ public final class FaultInjector {
     }
 
     private void awaitReplaced(String worker) {
-        ControllerView.await(REPLACED_LIMIT, () -> {
-            PartitionHealth standing = view.partitionHealth();
-            return standing.isHealthy()
-                    && standing.replicas().values().stream().noneMatch(replicas -> replicas.contains(worker));
+        ControllerView.await(REPLACEMENT_TIMEOUT, () -> {
+            PartitionHealth health = view.partitionHealth();
+            return health.isHealthy()
+                    && health.replicas().values().stream().noneMatch(replicas -> replicas.contains(worker));
         });
     }
 
@@ -199,7 +199,7 @@ public final class FaultInjector {
         long millis = random.nextLong(0, 3_000);
         long from = System.nanoTime();
         if (!worker.stop()) {
-            findings.violation(worker.id() + " did not shut down gracefully in time");
+            violations.violation(worker.id() + " did not shut down gracefully in time");
         }
         return ActiveFault.timed(
                 FaultType.RESTART,

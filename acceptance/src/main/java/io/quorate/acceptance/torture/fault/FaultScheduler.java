@@ -31,9 +31,9 @@ import java.util.stream.IntStream;
  */
 public final class FaultScheduler {
     /** The time that the cluster may take to become healthy after all faults have ended. */
-    public static final Duration HEALTHY_LIMIT = Duration.ofSeconds(90);
+    public static final Duration HEALTHY_TIMEOUT = Duration.ofSeconds(90);
 
-    private static final Duration WRITES_LIMIT = Duration.ofSeconds(20);
+    private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(20);
     private static final long MIN_QUIET_MILLIS = 800;
     private static final long MAX_QUIET_MILLIS = 2_500;
     private static final int OVERLAP_ONE_IN = 4;
@@ -52,7 +52,7 @@ public final class FaultScheduler {
     private final ControllerView view;
     private final ClientWorkload workload;
     private final Availability availability;
-    private final Violations findings;
+    private final Violations violations;
     private final Consumer<String> events;
     private final List<FaultReport> reports = new ArrayList<>();
 
@@ -62,22 +62,22 @@ public final class FaultScheduler {
             ControllerView view,
             ClientWorkload workload,
             Availability availability,
-            Violations findings,
+            Violations violations,
             Consumer<String> events) {
         this.faults = faults;
         this.kinds = kinds.stream().sorted().toList();
         this.view = view;
         this.workload = workload;
         this.availability = availability;
-        this.findings = findings;
+        this.violations = violations;
         this.events = events;
     }
 
     /** Injects faults until the time is up or the cluster fails to recover. */
-    public void run(long seed, Duration howLong) {
+    public void run(long seed, Duration duration) {
         SplittableRandom seeds = new SplittableRandom(seed);
         Deque<FaultType> next = new ArrayDeque<>();
-        long endNanos = System.nanoTime() + howLong.toNanos();
+        long endNanos = System.nanoTime() + duration.toNanos();
         boolean healed = true;
         while (healed && !kinds.isEmpty() && System.nanoTime() - endNanos < 0) {
             SplittableRandom random = seeds.split();
@@ -97,29 +97,29 @@ public final class FaultScheduler {
         ActiveFault first = faults.inject(kind, random, Set.of());
         events.accept(first.what());
         Optional<ActiveFault> second = second(first, random);
-        Set<String> struck = new TreeSet<>(first.affected());
-        second.ifPresent(other -> struck.addAll(other.affected()));
-        workload.avoid(struck);
+        Set<String> affectedNodes = new TreeSet<>(first.affected());
+        second.ifPresent(other -> affectedNodes.addAll(other.affected()));
+        workload.avoid(affectedNodes);
         holdAndHeal(first, second);
         long healedNanos = System.nanoTime();
-        String missing = view.awaitHealthy(HEALTHY_LIMIT);
+        String problem = view.awaitHealthy(HEALTHY_TIMEOUT);
         workload.avoid(Set.of());
-        if (!missing.isEmpty()) {
-            findings.violation("the cluster is not healthy " + HEALTHY_LIMIT.toSeconds() + " s after the end of '"
+        if (!problem.isEmpty()) {
+            violations.violation("the cluster is not healthy " + HEALTHY_TIMEOUT.toSeconds() + " s after the end of '"
                     + first.what() + "'"
-                    + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + missing);
+                    + second.map(other -> " and '" + other.what() + "'").orElse("") + ": " + problem);
         }
-        long wholeNanos = System.nanoTime();
+        long healthyNanos = System.nanoTime();
         long fromNanos = first.fromNanos() == ActiveFault.FROM_HEAL ? healedNanos : first.fromNanos();
-        Set<Integer> affected = affected(before, struck);
+        Set<Integer> affected = affected(before, affectedNodes);
         awaitWrites(affected, healedNanos);
-        reports.add(report(first, second, affected, fromNanos, healedNanos, wholeNanos));
-        return missing.isEmpty();
+        reports.add(report(first, second, affected, fromNanos, healedNanos, healthyNanos));
+        return problem.isEmpty();
     }
 
     /** Holds each fault for its duration, then undoes it. */
     private static void holdAndHeal(ActiveFault first, Optional<ActiveFault> second) {
-        Optional<Thread> other = second.map(strike -> Thread.ofVirtual().start(() -> holdAndHeal(strike)));
+        Optional<Thread> other = second.map(fault -> Thread.ofVirtual().start(() -> holdAndHeal(fault)));
         holdAndHeal(first);
         try {
             if (other.isPresent()) {
@@ -130,9 +130,9 @@ public final class FaultScheduler {
         }
     }
 
-    private static void holdAndHeal(ActiveFault strike) {
-        strike.hold().run();
-        strike.heal().run();
+    private static void holdAndHeal(ActiveFault fault) {
+        fault.hold().run();
+        fault.heal().run();
     }
 
     private Optional<ActiveFault> second(ActiveFault first, SplittableRandom random) {
@@ -140,9 +140,9 @@ public final class FaultScheduler {
                 .filter(MAY_OVERLAP::contains)
                 .filter(kind -> kind != first.kind())
                 .toList();
-        boolean wanted = random.nextInt(OVERLAP_ONE_IN) == 0;
+        boolean overlaps = random.nextInt(OVERLAP_ONE_IN) == 0;
         long laterMillis = random.nextLong(0, 1_500);
-        if (!wanted || !MAY_OVERLAP.contains(first.kind()) || candidates.isEmpty()) {
+        if (!overlaps || !MAY_OVERLAP.contains(first.kind()) || candidates.isEmpty()) {
             return Optional.empty();
         }
         FaultType kind = candidates.get(random.nextInt(candidates.size()));
@@ -162,14 +162,14 @@ public final class FaultScheduler {
     }
 
     private void awaitWrites(Set<Integer> affected, long sinceNanos) {
-        boolean written = ControllerView.await(
-                WRITES_LIMIT,
+        boolean cliName = ControllerView.await(
+                WRITES_TIMEOUT,
                 () -> affected.stream().allMatch(partition -> availability.writtenSince(partition, sinceNanos)));
-        if (!written) {
-            findings.violation("no write to partitions "
+        if (!cliName) {
+            violations.violation("no write to partitions "
                     + affected.stream()
                             .filter(partition -> !availability.writtenSince(partition, sinceNanos))
-                            .toList() + " succeeded within " + WRITES_LIMIT.toSeconds()
+                            .toList() + " succeeded within " + WRITES_TIMEOUT.toSeconds()
                     + " s although the cluster is healthy");
         }
     }
@@ -180,16 +180,16 @@ public final class FaultScheduler {
             Set<Integer> affected,
             long fromNanos,
             long healedNanos,
-            long wholeNanos) {
+            long healthyNanos) {
         long nowNanos = System.nanoTime();
         TreeMap<Integer, Long> gaps = new TreeMap<>();
         affected.forEach(partition ->
                 gaps.put(partition, availability.longestGapNanos(partition, fromNanos, nowNanos) / 1_000_000));
         return new FaultReport(
-                second.map(other -> FaultReport.TWO_AT_ONCE).orElse(first.kind().written()),
+                second.map(other -> FaultReport.TWO_AT_ONCE).orElse(first.kind().cliName()),
                 first.what() + second.map(other -> " and " + other.what()).orElse(""),
                 (healedNanos - fromNanos) / 1_000_000,
-                (wholeNanos - healedNanos) / 1_000_000,
+                (healthyNanos - healedNanos) / 1_000_000,
                 gaps);
     }
 

@@ -23,10 +23,10 @@ final class NetworkPartitions {
         OUT("outwards"),
         IN("inwards");
 
-        private final String words;
+        private final String description;
 
-        Direction(String words) {
-            this.words = words;
+        Direction(String description) {
+            this.description = description;
         }
     }
 
@@ -37,16 +37,16 @@ final class NetworkPartitions {
      * @param controller the target in one case out of five
      */
     ActiveFault begin(SplittableRandom random, NodeUnderTest worker, NodeUnderTest controller) {
-        boolean controllersTurn = random.nextInt(5) == 0;
-        String victim = (controllersTurn ? controller : worker).id();
+        boolean targetsController = random.nextInt(5) == 0;
+        String victim = (targetsController ? controller : worker).id();
         Direction direction = Direction.values()[random.nextInt(Direction.values().length)];
         long millis = random.nextLong(500, random.nextBoolean() ? 3_000 : 12_000);
-        Others others = controllersTurn ? ofController(random, victim) : ofWorker(random, victim);
+        Others others = targetsController ? ofController(random, victim) : ofWorker(random, victim);
         others.ids().forEach(other -> cut(victim, other, direction));
         return ActiveFault.timed(
                 FaultType.CUT,
-                victim + " cut from " + others.words() + ", " + direction.words,
-                others.struckToo(victim),
+                victim + " cut from " + others.description() + ", " + direction.description,
+                others.affectedWith(victim),
                 System.nanoTime(),
                 millis,
                 network::heal);
@@ -62,9 +62,9 @@ final class NetworkPartitions {
     }
 
     /** The nodes that the target is isolated from. */
-    private record Others(String words, List<String> ids) {
+    private record Others(String description, List<String> ids) {
         /** Returns the affected nodes. A partition between two nodes affects both. */
-        Set<String> struckToo(String victim) {
+        Set<String> affectedWith(String victim) {
             Set<String> affected = new TreeSet<>(Set.of(victim));
             if (ids.size() == 1) {
                 affected.addAll(ids);

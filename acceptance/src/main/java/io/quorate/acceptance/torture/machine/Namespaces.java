@@ -29,7 +29,7 @@ public final class Namespaces implements Network {
     private static final int FIRST_HOST = 11;
     private static final String SWITCH = "net";
     private static final int CLOSED_PORT = 9;
-    private static final int REACH_LIMIT_MILLIS = 3_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
 
     private final RunTag tag;
     private final String prefix;
@@ -51,12 +51,12 @@ public final class Namespaces implements Network {
         }
         SystemCommand.requireProgram("ip");
         SystemCommand.requireProgram("nsenter");
-        Namespaces made = new Namespaces(tag, freePrefix(), ids);
+        Namespaces namespaces = new Namespaces(tag, freePrefix(), ids);
         try {
-            made.build();
-            return made;
+            namespaces.build();
+            return namespaces;
         } catch (RuntimeException e) {
-            made.close();
+            namespaces.close();
             throw e;
         }
     }
@@ -80,7 +80,7 @@ public final class Namespaces implements Network {
             ip("-n", name, "addr", "add", host + "/24", "dev", "eth0");
             ip("-n", name, "link", "set", "eth0", "up");
         });
-        hosts.values().forEach(Namespaces::mustReach);
+        hosts.values().forEach(Namespaces::requireReachable);
     }
 
     private static void ip(String... arguments) {
@@ -89,9 +89,9 @@ public final class Namespaces implements Network {
     }
 
     /** Fails unless the host is reachable. A refused connection counts as reachable. */
-    private static void mustReach(String host) {
+    private static void requireReachable(String host) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, CLOSED_PORT), REACH_LIMIT_MILLIS);
+            socket.connect(new InetSocketAddress(host, CLOSED_PORT), CONNECT_TIMEOUT_MILLIS);
         } catch (ConnectException refused) {
             if (!String.valueOf(refused.getMessage()).contains("refused")) {
                 throw new IllegalStateException("a namespace is unreachable: " + refused.getMessage(), refused);
@@ -130,9 +130,9 @@ public final class Namespaces implements Network {
 
     @Override
     public List<String> inside(String id, List<String> command) {
-        List<String> whole = new ArrayList<>(List.of("nsenter", "--net=/var/run/netns/" + tag.of(id)));
-        whole.addAll(command);
-        return whole;
+        List<String> wrapped = new ArrayList<>(List.of("nsenter", "--net=/var/run/netns/" + tag.of(id)));
+        wrapped.addAll(command);
+        return wrapped;
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class RunCleanup {
     private static final Path INTERFACES = Path.of("/sys/class/net");
     private static final String MARKER_FILE = "torture.run";
     private static final String ENDED = "ended";
-    private static final Duration END_LIMIT = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private RunCleanup() {}
 
@@ -58,7 +58,7 @@ public final class RunCleanup {
 
     private static void refuseIfInUse(Path directory) throws IOException {
         String owner = Files.readString(directory.resolve(MARKER_FILE)).strip();
-        if (!owner.equals(ENDED) && !new RunTag(Long.parseLong(owner)).isOver()) {
+        if (!owner.equals(ENDED) && !new RunTag(Long.parseLong(owner)).hasExited()) {
             throw new IllegalStateException("Process " + owner + " is using " + directory
                     + ". Wait for it to exit, or choose another directory with --data.");
         }
@@ -73,7 +73,7 @@ public final class RunCleanup {
                 } catch (CommandFailedException ended) {
                     return;
                 }
-                Signals.awaitExit(process, END_LIMIT);
+                Signals.awaitExit(process, STOP_TIMEOUT);
             });
         }
     }
@@ -101,7 +101,7 @@ public final class RunCleanup {
     }
 
     private static boolean isLeftover(String name) {
-        return RunTag.in(name).filter(RunTag::isOver).isPresent();
+        return RunTag.in(name).filter(RunTag::hasExited).isPresent();
     }
 
     private static void unmount() throws IOException {

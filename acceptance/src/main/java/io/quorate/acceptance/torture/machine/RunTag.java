@@ -26,7 +26,7 @@ public record RunTag(long pid) {
     }
 
     /** Whether the run has exited. If its process ID has been reused, cleanup is only postponed. */
-    boolean isOver() {
+    boolean hasExited() {
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty();
     }
 

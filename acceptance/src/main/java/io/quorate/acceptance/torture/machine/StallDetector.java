@@ -15,9 +15,9 @@ public final class StallDetector implements AutoCloseable {
     }
 
     public static StallDetector start() {
-        StallDetector watch = new StallDetector();
-        watch.thread.start();
-        return watch;
+        StallDetector detector = new StallDetector();
+        detector.thread.start();
+        return detector;
     }
 
     private void watch() {

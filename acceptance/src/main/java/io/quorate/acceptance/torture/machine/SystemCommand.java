@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs an operating system command with a timeout. */
 final class SystemCommand {
-    private static final long LIMIT_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private SystemCommand() {}
 
@@ -23,16 +23,16 @@ final class SystemCommand {
     record ExitResult(int exitCode, String output) {}
 
     /** Runs the command. The exit code is 127 if it is not installed. */
-    static ExitResult run(String... words) {
+    static ExitResult run(String... command) {
         try {
-            Process process = new ProcessBuilder(List.of(words))
+            Process process = new ProcessBuilder(List.of(command))
                     .redirectErrorStream(true)
                     .redirectInput(new File("/dev/null"))
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return new ExitResult(124, String.join(" ", words) + " timed out");
+                return new ExitResult(124, String.join(" ", command) + " timed out");
             }
             return new ExitResult(process.exitValue(), output);
         } catch (IOException notThere) {
@@ -44,10 +44,10 @@ final class SystemCommand {
     }
 
     /** Runs the command and throws if it does not succeed. */
-    static void runOrThrow(String... words) {
-        ExitResult ended = run(words);
-        if (ended.exitCode() != 0) {
-            throw new IllegalStateException("'" + String.join(" ", words) + "' failed: " + ended.output());
+    static void runOrThrow(String... command) {
+        ExitResult result = run(command);
+        if (result.exitCode() != 0) {
+            throw new IllegalStateException("'" + String.join(" ", command) + "' failed: " + result.output());
         }
     }
 

@@ -12,23 +12,23 @@ class KeySpaceTest {
     @Test
     void aKeyIsRetiredAfterAFixedNumberOfOperations() {
         int before = keys.all().size();
-        KeySpace.ActiveKey use = keys.pick(new SplittableRandom(1));
+        KeySpace.ActiveKey activeKey = keys.pick(new SplittableRandom(1));
 
         for (int i = 0; i < 1_000; i++) {
-            keys.ended(use, new Result.NotApplied());
+            keys.onCompleted(activeKey, new Result.NotApplied());
         }
 
-        assertThat(keys.all()).hasSize(before + 1).contains(use.key());
-        assertThat(keys.pick(new SplittableRandom(1)).key()).isNotEqualTo(use.key());
+        assertThat(keys.all()).hasSize(before + 1).contains(activeKey.key());
+        assertThat(keys.pick(new SplittableRandom(1)).key()).isNotEqualTo(activeKey.key());
     }
 
     @Test
     void aKeyIsRetiredSoonerWhenManyOutcomesAreUnknown() {
         int before = keys.all().size();
-        KeySpace.ActiveKey use = keys.pick(new SplittableRandom(1));
+        KeySpace.ActiveKey activeKey = keys.pick(new SplittableRandom(1));
 
         for (int i = 0; i < 10; i++) {
-            keys.ended(use, new Result.Unknown());
+            keys.onCompleted(activeKey, new Result.Unknown());
         }
 
         assertThat(keys.all()).hasSize(before + 1);

@@ -57,8 +57,8 @@ class RestoredStateTest {
 
     private List<String> violations(Map<String, Result.ReadValue> served) throws IOException {
         Path file = directory.resolve("history.jsonl");
-        try (HistoryRecorder journal = new HistoryRecorder(file)) {
-            journal.restored(new RestoredState("the restore", 50, 60, served), List.of("key", "deleted"));
+        try (HistoryRecorder recorder = new HistoryRecorder(file)) {
+            recorder.restored(new RestoredState("the restore", 50, 60, served), List.of("key", "deleted"));
         }
         Files.write(file, HISTORY.stream().map(HistoryCodec::line).toList(), StandardOpenOption.APPEND);
         return HistoryCheck.of(file).violations();

@@ -23,7 +23,7 @@ class RunTagTest {
 
     @Test
     void aRunIsNotOverWhileItsProcessLives() {
-        assertThat(RunTag.ofThisProcess().isOver()).isFalse();
-        assertThat(new RunTag(GREATEST_PID + 1).isOver()).isTrue();
+        assertThat(RunTag.ofThisProcess().hasExited()).isFalse();
+        assertThat(new RunTag(GREATEST_PID + 1).hasExited()).isTrue();
     }
 }

@@ -13,7 +13,7 @@ public class CommandDecoderBenchmark {
     private static final int COMMANDS = 16;
     private static final int MAX_FRAME_BYTES = 8 << 20;
 
-    private final byte[] piece = ("*3\r\n$3\r\nSET\r\n$16\r\nkey-000000000001\r\n$100\r\n" + "v".repeat(100) + "\r\n")
+    private final byte[] input = ("*3\r\n$3\r\nSET\r\n$16\r\nkey-000000000001\r\n$100\r\n" + "v".repeat(100) + "\r\n")
             .repeat(COMMANDS)
             .getBytes(StandardCharsets.US_ASCII);
     private final CommandDecoder decoder = new CommandDecoder(MAX_FRAME_BYTES);
@@ -21,7 +21,7 @@ public class CommandDecoderBenchmark {
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
     public void parse(Blackhole found) {
-        decoder.add(piece);
+        decoder.add(input);
         for (int i = 0; i < COMMANDS; i++) {
             found.consume(decoder.next());
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-class StandingTest {
+class ClusterStatusTest {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final String TWO_UP = """
             {"workers": [{"id": "w1", "status": "up", "incarnation": 3, "holds": 7}, {"id": "w2", "status": "up"},
@@ -31,10 +31,10 @@ class StandingTest {
 
     @Test
     void leadersAndWorkersAreFound() {
-        ClusterStatus standing = standing(0, 0, 0);
-        assertThat(standing.leader(1)).contains("w2");
-        assertThat(standing.leader(0)).isEmpty();
-        assertThat(standing.worker("w1")).contains(new ClusterStatus.Worker("up", 3, 7));
+        ClusterStatus status = standing(0, 0, 0);
+        assertThat(status.leader(1)).contains("w2");
+        assertThat(status.leader(0)).isEmpty();
+        assertThat(status.worker("w1")).contains(new ClusterStatus.Worker("up", 3, 7));
     }
 
     private static ClusterStatus standing(int underReplicated, int leaderless, int moving) {
