@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Generates the SBOM of a packaged distribution and the license files of its components. */
 record Sbom(Path home, Path mavenBom) {
-    /** Contents by path. */
+    /** Returns the file contents by path. */
     Map<String, String> files() {
         JsonNode sbom = new JsonMapper().readTree(mavenBom);
         Map<String, String> files = new TreeMap<>();

@@ -29,7 +29,7 @@ record FuzzReport(
         List<String> lines = new ArrayList<>();
         lines.add("seed %d: %d requests over %d connections in %.0f s".formatted(seed, sent, connections, seconds));
         lines.add("requests  " + counts(requests));
-        lines.add("answers   " + counts(answers));
+        lines.add("responses " + counts(answers));
         violations.forEach(violation -> lines.add("VIOLATION: " + violation));
         lines.add(isClean() ? "No violations found." : "Violations: " + violationCount + ".");
         return String.join(System.lineSeparator(), lines);

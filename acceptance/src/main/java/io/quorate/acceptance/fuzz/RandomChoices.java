@@ -3,7 +3,7 @@ package io.quorate.acceptance.fuzz;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Random choices. */
+/** The random draws from which the fuzzer builds requests. */
 record RandomChoices(RandomGenerator generator) {
     <T> T any(List<T> choices) {
         return choices.get(generator.nextInt(choices.size()));

@@ -109,7 +109,7 @@ record Report(
 
     private List<String> unavailabilityLines() {
         List<String> lines = new ArrayList<>();
-        lines.add("%-18s %6s %9s %9s %9s %9s".formatted("fault", "times", "samples", "p50 ms", "p99 ms", "max ms"));
+        lines.add("%-18s %6s %9s %9s %9s %9s".formatted("fault", "count", "samples", "p50 ms", "p99 ms", "max ms"));
         Map<String, Long> times = countsByType();
         unavailability()
                 .forEach((kind, percentiles) -> lines.add("%-18s %6d %9d %9d %9d %9d"

@@ -54,7 +54,7 @@ final class Torture {
     Report run() {
         RunCleanup.remove(plan.directory());
         TortureEnvironment environment = new TortureEnvironment(plan, violations::violation);
-        Thread atExit = new Thread(environment::close, "end-of-torture");
+        Thread atExit = new Thread(environment::close, "torture-cleanup");
         Runtime.getRuntime().addShutdownHook(atExit);
         Report report;
         try (environment) {

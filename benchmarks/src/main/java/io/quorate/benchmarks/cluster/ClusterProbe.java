@@ -16,7 +16,7 @@ final class ClusterProbe implements AutoCloseable {
     private final Http http = new Http();
 
     /**
-     * @param controller its HTTP address
+     * @param controller the controller's HTTP address
      */
     ClusterProbe(String controller) {
         this.controller = controller;

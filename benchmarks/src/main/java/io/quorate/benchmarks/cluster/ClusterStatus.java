@@ -26,7 +26,7 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
     /**
      * A worker.
      *
-     * @param incarnation the number of its startups
+     * @param incarnation increases at every startup
      * @param replicas the number of its replicas
      */
     record Worker(String status, long incarnation, int replicas) {}

@@ -45,8 +45,8 @@ public record LoadResult(
                         millis(latency.max()));
         return text
                 + (missing == 0 ? "" : "   %,d not found".formatted(missing))
-                + (unsent == 0 ? "" : "   %,d due and not sent".formatted(unsent))
-                + (refused == 0 ? "" : "   %,d refused, the first: %s".formatted(refused, refusal));
+                + (unsent == 0 ? "" : "   %,d overdue and unsent".formatted(unsent))
+                + (refused == 0 ? "" : "   %,d rejected, first error: %s".formatted(refused, refusal));
     }
 
     private static String millis(double micros) {

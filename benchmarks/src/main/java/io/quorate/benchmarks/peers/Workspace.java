@@ -20,7 +20,7 @@ public final class Workspace implements AutoCloseable {
     private final int keys;
     private final Ports ports = new Ports();
     private final List<ServerProcess> started = new ArrayList<>();
-    private final Thread onInterrupt = new Thread(this::end, "bench-end");
+    private final Thread onInterrupt = new Thread(this::end, "bench-cleanup");
     private boolean ended;
 
     /**

@@ -35,7 +35,7 @@ public record Idle(int workers, double quietSeconds, double seconds, List<Proces
     public String text() {
         return String.format(
                 Locale.ROOT,
-                "idle: %.2f %% of a core for a controller and %d workers, over %.0f s after %.0f s of quiet (%s)",
+                "idle: %.2f %% of a core for a controller and %d workers, over %.0f s after %.0f s of settling (%s)",
                 percent(),
                 workers,
                 seconds,

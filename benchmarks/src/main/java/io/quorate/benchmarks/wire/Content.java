@@ -15,7 +15,7 @@ public final class Content {
     /** The minimum size of a value. */
     public static final int STAMP_BYTES = 16;
 
-    /** No value with a stamp was read. */
+    /** The result of a read that found no stamped value. */
     public static final long NO_STAMP = -1;
 
     private static final byte[] KEY_BEGIN = "key-".getBytes(StandardCharsets.US_ASCII);

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 /** The replication guarantee that a Redis write waits for. */
 public enum Wait {
     NOTHING("", 1),
-    /** A replica has received it. */
+    /** A replica has received the write. */
     REPLICA("WAIT 1 0", 2),
-    /** The primary's disk and a replica's have it; Redis 7.2 and newer. */
+    /** The write is on the disks of the primary and a replica. Requires Redis 7.2 or newer. */
     DISKS("WAITAOF 1 1 0", 4);
 
     private final String command;

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that the TTLs of one partition run in true time, regardless of the wall clocks.
+ * Checks that the TTLs of one partition run in real time, regardless of the wall clocks.
  *
- * <p>Keys expire by log time, so it suffices that log time stays at a constant distance from true time, within a term
+ * <p>Keys expire by log time, so it suffices that log time stays at a constant distance from real time, within a term
  * and across terms. The exception is a leader that has received no entry since it started. It can measure the outage
  * only by its wall clock, and must do so.
  */

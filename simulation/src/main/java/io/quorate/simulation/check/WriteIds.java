@@ -8,7 +8,7 @@ import io.quorate.core.log.IdempotencyIds;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Unique IDs of idempotent writes. */
+/** Derives a unique ID for an idempotent write from its idempotency key or its session and sequence number. */
 public final class WriteIds {
     private WriteIds() {}
 

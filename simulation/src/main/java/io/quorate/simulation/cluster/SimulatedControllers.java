@@ -46,7 +46,7 @@ public final class SimulatedControllers {
     private List<SimulatedController> holders = List.of();
 
     private int lastNumber;
-    /** The length of the log after the last salvage, or after the cluster was created. */
+    /** The shortest log that a surviving controller may have: it includes the last salvage or the cluster's creation. */
     private int minSurvivingLength = 1;
 
     private boolean stale;

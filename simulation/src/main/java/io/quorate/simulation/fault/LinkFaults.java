@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Network faults. */
+/** Injects network partitions and slow links, and repairs them after a random time. */
 final class LinkFaults {
     private final SimulatedCluster cluster;
     private final Timeline time;

@@ -8,7 +8,7 @@ import java.util.List;
  * The start and end events of unplaced operations, in a doubly linked list sorted by time. An operation is removed
  * (lifted) and reinserted in constant time.
  *
- * <p>At equal times, starts sort before ends, so operations that touch count as concurrent.
+ * <p>At equal times, starts sort before ends, so such operations count as concurrent.
  */
 final class PendingOperations {
     private static final int HEAD = 0;

@@ -26,7 +26,7 @@ public final class SimulatedClock {
         return originLocalNanos + elapsed + elapsed / 1_000 * ppm / 1_000;
     }
 
-    /** Returns the true time until the monotonic clock reaches the value, at least 1 ns. */
+    /** Returns real time until the monotonic clock reaches the value, at least 1 ns. */
     public long until(long localNanos) {
         long left = localNanos - nanos();
         return left <= 0 ? 1 : (long) (left / (1 + ppm / 1e6)) + 1;
@@ -40,7 +40,7 @@ public final class SimulatedClock {
         ppm = millionths;
     }
 
-    /** Sets the offset of the wall clock from the true time. */
+    /** Sets the offset of the wall clock from real time. */
     public void wallOffset(long millis) {
         wallOffsetMillis = millis;
         time.recordClockStep();

@@ -43,7 +43,7 @@ public final class Timeline {
         return new Now(nowNanos, START_MILLIS + wallOffsetMillis + nowNanos / Now.NANOS_PER_MILLI);
     }
 
-    /** Steps the wall clocks of all nodes and clients together, to this distance from the true time. */
+    /** Steps the wall clocks of all nodes and clients together, to this distance from real time. */
     public void wallOffset(long millis) {
         wallOffsetMillis = millis;
         recordClockStep();

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 public final class StallDetector implements AutoCloseable {
     private static final long STEP_MILLIS = 20;
 
-    private final Thread thread = new Thread(this::watch, "machine-watch");
+    private final Thread thread = new Thread(this::watch, "stall-detector");
     private volatile long longestNanos;
 
     private StallDetector() {
