@@ -201,8 +201,8 @@ public record AccessRules(
     }
 
     /** Returns these rules with the version that follows that of the given rules. */
-    public AccessRules succeeding(AccessRules updated) {
-        return new AccessRules(updated.version + 1, security, roles, users, tokens);
+    public AccessRules succeeding(AccessRules previous) {
+        return new AccessRules(previous.version + 1, security, roles, users, tokens);
     }
 
     /** Returns why these rules are invalid, or empty if they are valid. */
@@ -239,11 +239,11 @@ public record AccessRules(
     }
 
     private long chars() {
-        long ofRoles = roles.values().stream()
+        long grantChars = roles.values().stream()
                 .flatMap(List::stream)
                 .mapToLong(grant -> grant.text().length())
                 .sum();
-        return ofRoles
+        return grantChars
                 + users.values().stream()
                         .flatMap(user -> user.roles().stream())
                         .mapToLong(String::length)

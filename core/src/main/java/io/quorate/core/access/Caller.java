@@ -18,8 +18,8 @@ public record Caller(String user, String credentialHash, String source) {
     }
 
     /** Returns a user on whose behalf another node forwards a request. */
-    public static Caller delegated(String user, String process) {
-        return new Caller(user, "", process);
+    public static Caller delegated(String user, String node) {
+        return new Caller(user, "", node);
     }
 
     /** Returns this caller with another source address. */

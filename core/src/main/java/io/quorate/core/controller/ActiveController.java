@@ -82,19 +82,19 @@ final class ActiveController {
     private final Watermarks watermarks;
     private final StaleDisks staleDisks;
     private final Admission admission;
-    private final PendingRegistrations registration;
+    private final PendingRegistrations registrations;
     private final ReportProcessor reports;
     private final SettingRequests settingRequests;
     private final Upgrades upgrades;
     private final AdminRequests adminRequests;
     private final Drains drains;
     private final Salvage salvage;
-    private final InitialPlacement firstConfigurations;
+    private final InitialPlacement initialPlacement;
     private final Balancer balancer;
     private final MapSender mapSender;
     private final RecentEvents events;
     private final DirectiveOutbox outbox = new DirectiveOutbox();
-    private final ChangeReasonLogger decisionLog = new ChangeReasonLogger();
+    private final ChangeReasonLogger reasonLog = new ChangeReasonLogger();
     private final PauseLogger pauseLog = new PauseLogger();
     private final ResendBackoff proposalBackoff = new ResendBackoff();
 
@@ -138,13 +138,13 @@ final class ActiveController {
                 settings.heartbeatTimeoutMillis(),
                 now);
         this.admission = new Admission(state, workers, settings, staleDisks, salvage::isRequired);
-        this.registration = new PendingRegistrations(state, admission);
+        this.registrations = new PendingRegistrations(state, admission);
         this.reports = new ReportProcessor(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
 
         this.drains = new Drains(state, workers, upgrades);
         this.adminRequests = new AdminRequests(state, settingRequests, upgrades, drains, salvage);
-        this.firstConfigurations =
+        this.initialPlacement =
                 new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
         this.balancer = new Balancer(
                 state,
@@ -198,16 +198,16 @@ final class ActiveController {
         boolean wasHeld = staleDisks.holds(heartbeat.worker(), now);
         switch (admission.evaluate(heartbeat, now)) {
             case Verdict.Known known -> acceptHeartbeat(requestId, heartbeat, now, effects);
-            case Verdict.Register register -> registration.add(requestId, heartbeat, effects);
+            case Verdict.Register register -> registrations.add(requestId, heartbeat, effects);
             case Verdict.Wait wait -> {
                 if (!wasHeld && staleDisks.holds(heartbeat.worker(), now)) {
                     effects.accept(new Log(Severity.WARNING, wait.reason()));
                 }
                 effects.accept(new HeartbeatReply(requestId, new NotReady(wait.reason())));
             }
-            case Verdict.Reject refuse -> {
-                effects.accept(new Log(Severity.WARNING, refuse.answer().detail()));
-                effects.accept(new HeartbeatReply(requestId, refuse.answer()));
+            case Verdict.Reject reject -> {
+                effects.accept(new Log(Severity.WARNING, reject.rejection().detail()));
+                effects.accept(new HeartbeatReply(requestId, reject.rejection()));
             }
         }
     }
@@ -232,17 +232,17 @@ final class ActiveController {
     }
 
     private void acceptHeartbeat(long requestId, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
-        WorkerTracker watch = workers.tracker(heartbeat.worker(), now);
-        boolean wasUnreachable = !watch.up() && watch.condition != WorkerTracker.Condition.UNHEARD;
+        WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
+        boolean wasUnreachable = !tracker.up() && tracker.condition != WorkerTracker.Condition.UNKNOWN;
         if (reports.heartbeat(heartbeat, now)) {
             check(now, effects);
         }
         if (watermarks.reported(heartbeat.member(), heartbeat.watermark())) {
             // The worker ignored all directives until its watermark was confirmed.
-            partitions.markWorkerDirty(watch.id);
+            partitions.markWorkerDirty(tracker.id);
         }
-        if (wasUnreachable && watch.up()) {
-            effects.accept(events.workerEvent(watch.id, Kind.BACK, "", now));
+        if (wasUnreachable && tracker.up()) {
+            effects.accept(events.workerEvent(tracker.id, Kind.BACK, "", now));
         }
         balanceNeeded |= !heartbeat.reports().isEmpty();
         effects.accept(new HeartbeatReply(
@@ -250,8 +250,8 @@ final class ActiveController {
                 new Accepted(
                         state.cluster().orElseThrow(),
                         heartbeat.sequence(),
-                        !watch.fullReport,
-                        salvage.isRequired() ? Optional.empty() : mapSender.mapIfOutdated(watch, now),
+                        !tracker.fullReport,
+                        salvage.isRequired() ? Optional.empty() : mapSender.mapIfOutdated(tracker, now),
                         access(heartbeat),
                         state.level())));
     }
@@ -268,14 +268,14 @@ final class ActiveController {
                 : Optional.of(rules.security() == Security.OFF ? rules.withoutSecrets() : rules);
     }
 
-    void handleReplies(List<DirectiveReply> responses, Now now, Consumer<ControllerEffect> effects) {
-        for (DirectiveReply response : responses) {
-            if (response instanceof DirectiveReply.TermTooOld refusal
-                    && workers.hasCurrentDisk(refusal.from())
-                    && isUnknownTerm(refusal.partition(), refusal.term())) {
-                salvage.rollbackDetected(refusal.from().worker(), now, effects);
+    void handleReplies(List<DirectiveReply> replies, Now now, Consumer<ControllerEffect> effects) {
+        for (DirectiveReply reply : replies) {
+            if (reply instanceof DirectiveReply.TermTooOld tooOld
+                    && workers.hasCurrentDisk(tooOld.from())
+                    && isUnknownTerm(tooOld.partition(), tooOld.term())) {
+                salvage.rollbackDetected(tooOld.from().worker(), now, effects);
             }
-            reports.handleReply(response);
+            reports.handleReply(reply);
         }
     }
 
@@ -284,7 +284,7 @@ final class ActiveController {
             check(now, effects);
         }
         partitions.markDueDirty(now);
-        decisionLog.log(now, effects);
+        reasonLog.log(now, effects);
     }
 
     private void check(Now now, Consumer<ControllerEffect> effects) {
@@ -292,9 +292,9 @@ final class ActiveController {
         events.checkClocks(workers, now, effects);
         SortedSet<String> changed = workers.check(now);
         for (String worker : changed) {
-            WorkerTracker watch = workers.tracker(worker, now);
+            WorkerTracker tracker = workers.tracker(worker, now);
             effects.accept(events.workerEvent(
-                    worker, watch.down() ? Kind.DOWN : Kind.SUSPECTED, workers.evidence(watch, now), now));
+                    worker, tracker.down() ? Kind.DOWN : Kind.SUSPECTED, workers.evidence(tracker, now), now));
             partitions.markWorkerDirty(worker);
         }
         balanceNeeded |= !changed.isEmpty();
@@ -319,8 +319,8 @@ final class ActiveController {
         if (state.worker(change.worker()).isEmpty()) {
             return;
         }
-        WorkerTracker watch = workers.tracker(change.worker(), now);
-        watch.link = change.link();
+        WorkerTracker tracker = workers.tracker(change.worker(), now);
+        tracker.link = change.link();
         switch (change.link()) {
             case CONNECTED -> partitions.markWorkerDirty(change.worker());
             case REFUSED -> check(now, effects);
@@ -338,7 +338,7 @@ final class ActiveController {
         for (String worker : changes.workers()) {
             reports.restarted(worker, now);
             if (state.worker(worker).isPresent()) {
-                firstConfigurations.joined(now);
+                initialPlacement.joined(now);
                 effects.accept(events.workerEvent(worker, Kind.REGISTERED, "", now));
             } else {
                 workers.forget(worker);
@@ -352,7 +352,7 @@ final class ActiveController {
         }
         if (!changes.workers().isEmpty()) {
             effects.accept(new ControllerEffect.Connect(addresses()));
-            registration.applied((requestId, heartbeat) -> acceptHeartbeat(requestId, heartbeat, now, effects));
+            registrations.applied((requestId, heartbeat) -> acceptHeartbeat(requestId, heartbeat, now, effects));
         }
         if (changes.accessChanged()) {
             effects.accept(new ControllerEffect.RequestHeartbeats(
@@ -401,18 +401,18 @@ final class ActiveController {
         if (salvage.request().record().isPresent()) {
             salvage.propose(batch);
         } else if (salvage.isRequired()) {
-            registration.propose(now, batch, effects);
+            registrations.propose(now, batch, effects);
             settingRequests.propose(batch, effects);
             drains.request().propose(batch);
         } else if (state.cluster().isEmpty()) {
             batch.add(new ClusterCreated(newCluster, initialSettings()));
         } else {
-            registration.propose(now, batch, effects);
+            registrations.propose(now, batch, effects);
             settingRequests.propose(batch, effects);
             upgrades.propose(batch, effects);
             adminRequests.propose(batch);
             drains.propose(batch, effects);
-            firstConfigurations.propose(now, batch);
+            initialPlacement.propose(now, batch);
             if (!state.backup().isFencing()) {
                 partitions.propose(now, batch);
                 balance(now, batch);
@@ -422,8 +422,8 @@ final class ActiveController {
         List<MetadataRecord> records = batch.records();
         if (!records.isEmpty()) {
             events.proposed(batch);
-            decisionLog.add(batch.reasons());
-            decisionLog.log(now, effects);
+            reasonLog.add(batch.reasons());
+            reasonLog.log(now, effects);
             inFlight = Optional.of(proposal);
             tookEffect = false;
             effects.accept(
@@ -450,7 +450,7 @@ final class ActiveController {
 
     /** Replies to all pending requests, because this controller is no longer active. */
     void deactivate(Optional<String> activeController, Consumer<ControllerEffect> effects) {
-        registration.close(activeController, effects);
+        registrations.close(activeController, effects);
         adminRequests.deactivate(effects);
     }
 }

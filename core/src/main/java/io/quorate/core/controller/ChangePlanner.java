@@ -28,22 +28,22 @@ import java.util.Optional;
 final class ChangePlanner {
     private final ClusterState hypothetical = new ClusterState();
     private final PartitionIndex index = new PartitionIndex();
-    private final Change question;
+    private final Change change;
     private final PartitionReconciler partitions;
     private final Drains drains;
     private final Workers workers;
     private final Replacement replacement;
 
-    ChangePlanner(ClusterState state, ActiveController active, Change question, Now now) {
+    ChangePlanner(ClusterState state, ActiveController active, Change change, Now now) {
         hypothetical.replaceWith(state);
         index.rebuild(hypothetical);
-        this.question = question;
+        this.change = change;
         this.partitions = active.partitions();
         this.drains = active.drains();
         this.workers = active.workers()
                 .whatIf(
                         hypothetical,
-                        worker -> question instanceof Change.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
+                        worker -> change instanceof Change.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
                         now);
         this.replacement = new Replacement(hypothetical, workers, index, ControllerRules.STANDARD);
     }
@@ -61,14 +61,14 @@ final class ChangePlanner {
 
     /** Applies the change to the copy, or returns why it would be rejected. */
     private Optional<String> applyChange() {
-        return switch (question) {
+        return switch (change) {
             case Change.Drain(List<String> ids) -> {
                 WorkersDrained drained = new WorkersDrained(ids, true);
                 yield drains.problem(drained).or(() -> apply(drained));
             }
-            case Change.Configure(SettingChange change) -> {
+            case Change.Configure(SettingChange settings) -> {
                 SettingRequests requests = new SettingRequests(hypothetical);
-                yield requests.problem(change).or(() -> apply(requests.record(change)));
+                yield requests.problem(settings).or(() -> apply(requests.record(settings)));
             }
             case Change.LoseZone(String zone) ->
                 hypothetical.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), zone))
@@ -83,9 +83,9 @@ final class ChangePlanner {
     }
 
     private Optional<ChangePlan.Step> step(PartitionState partition) {
-        PartitionTracker watch = partitions.tracker(partition.partition());
+        PartitionTracker tracker = partitions.tracker(partition.partition());
         boolean recoverable = new SurvivingReplicas(
-                        partition.partition(), hypothetical, watch, workers, false, Map.of())
+                        partition.partition(), hypothetical, tracker, workers, false, Map.of())
                 .isLossless();
         Configuration current = partition.effectiveConfiguration();
         Configuration goal = recoverable ? goal(partition) : current;
@@ -105,7 +105,7 @@ final class ChangePlanner {
                 without(current, goal).stream().map(Member::worker).toList(),
                 receivers.stream().map(Member::worker).toList(),
                 receivers.stream()
-                        .mapToLong(receiver -> bytesLeft(partition, watch, receiver))
+                        .mapToLong(receiver -> bytesLeft(partition, tracker, receiver))
                         .sum(),
                 writes,
                 missing));
@@ -143,11 +143,11 @@ final class ChangePlanner {
         return workers.canCommit(goal) ? ChangePlan.Writes.WAIT_FOR_COPY : ChangePlan.Writes.WAIT_FOR_WORKERS;
     }
 
-    private static long bytesLeft(PartitionState partition, PartitionTracker watch, Member receiver) {
-        long size = watch.reports.values().stream()
+    private static long bytesLeft(PartitionState partition, PartitionTracker tracker, Member receiver) {
+        long size = tracker.reports.values().stream()
                 .mapToLong(PartitionReport::sizeBytes)
                 .reduce(0, Math::max);
-        int percent = watch.leaderReport(partition).stream()
+        int percent = tracker.leaderReport(partition).stream()
                 .flatMap(report -> report.peers().stream())
                 .filter(peer -> peer.member().equals(receiver))
                 .mapToInt(peer -> peer.close() ? 100 : peer.snapshotPercent())

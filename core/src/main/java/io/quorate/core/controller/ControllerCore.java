@@ -119,21 +119,21 @@ public final class ControllerCore {
         switch (input) {
             case HeartbeatArrived arrived -> heartbeat(arrived, now, effects);
             case RepliesArrived arrived ->
-                active.ifPresent(current -> current.handleReplies(arrived.answers(), now, effects));
+                active.ifPresent(current -> current.handleReplies(arrived.replies(), now, effects));
             case Tick tick -> tick(now, effects);
             case Committed committed -> committed(committed, now, effects);
             case CaughtUp _ -> caughtUp = true;
             case Restored restored -> state.replaceWith(MetadataCodec.decodeState(restored.snapshot()));
             case ActivityChanged changed -> activity(changed, now, effects);
-            case ProposalCompleted decided ->
+            case ProposalCompleted completed ->
                 active.ifPresent(
-                        current -> current.proposalCompleted(decided.proposal(), decided.outcome(), now, effects));
+                        current -> current.proposalCompleted(completed.proposal(), completed.outcome(), now, effects));
             case LinkChanged changed -> link(changed, now, effects);
             case AdminRequested requested -> submit(requested, now, effects);
-            case ControllerInput.Recovered survived -> recoveredMillis = OptionalLong.of(survived.atMillis());
-            case ControllersProbed received -> {
+            case ControllerInput.Recovered recovered -> recoveredMillis = OptionalLong.of(recovered.atMillis());
+            case ControllersProbed probed -> {
                 controllers.clear();
-                controllers.putAll(received.controllers());
+                controllers.putAll(probed.controllers());
             }
         }
         active.ifPresent(current -> flush(current, now, effects));
@@ -294,17 +294,17 @@ public final class ControllerCore {
      * Returns why the membership change is not allowed; empty if it is. An unreachable controller that is being removed
      * does not block the feature level, or a controller that was never started could not be removed.
      *
-     * @param received the release of each controller, including the new one
+     * @param releases the release of each controller, including the new one
      */
-    public Optional<String> groupProblem(GroupChange change, Map<String, Software> received) {
+    public Optional<String> groupProblem(GroupChange change, Map<String, Software> releases) {
         if (active.isEmpty() || awaitsSalvage()) {
             return Optional.of(awaitsSalvage() ? AWAITS_SALVAGE : NOT_ACTIVE);
         }
-        Map<String, Software> staying = new TreeMap<>(received);
+        Map<String, Software> staying = new TreeMap<>(releases);
         staying.entrySet()
                 .removeIf(each -> !change.after().contains(each.getKey())
                         && each.getValue().equals(Software.UNKNOWN));
-        return change.problem(state.level(), received)
+        return change.problem(state.level(), releases)
                 .or(() -> active.get().upgrades().blockers(GroupChange.LEVEL, staying, List.of()));
     }
 
@@ -321,8 +321,8 @@ public final class ControllerCore {
 
     private List<String> rollbacks() {
         Stream<String> salvages = state.salvages().stream()
-                .filter(mark -> !mark.partitions().isEmpty())
-                .map(mark -> "salvaged at " + Instant.ofEpochMilli(mark.atMillis()));
+                .filter(salvage -> !salvage.partitions().isEmpty())
+                .map(salvage -> "salvaged at " + Instant.ofEpochMilli(salvage.atMillis()));
         Stream<String> restore = state.backup().restore().stream()
                 .filter(last -> last.stage() == Restore.Stage.INSTALLING || last.stage() == Restore.Stage.DONE)
                 .map(last -> "restored from a backup in term " + last.position().term());
@@ -335,8 +335,8 @@ public final class ControllerCore {
     }
 
     /** Returns the predicted result of a change; empty on a standby. */
-    public Optional<ChangePlan> plan(ChangePlan.Change question, Now now) {
-        return active.map(current -> new ChangePlanner(state, current, question, now).plan());
+    public Optional<ChangePlan> plan(ChangePlan.Change change, Now now) {
+        return active.map(current -> new ChangePlanner(state, current, change, now).plan());
     }
 
     /** Returns the recent events, oldest first; empty on a standby. */

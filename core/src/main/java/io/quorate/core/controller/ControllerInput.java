@@ -16,9 +16,9 @@ public sealed interface ControllerInput {
     record HeartbeatArrived(long requestId, Heartbeat heartbeat) implements ControllerInput {}
 
     /** A worker's replies to directives. */
-    record RepliesArrived(String worker, List<DirectiveReply> answers) implements ControllerInput {
+    record RepliesArrived(String worker, List<DirectiveReply> replies) implements ControllerInput {
         public RepliesArrived {
-            answers = List.copyOf(answers);
+            replies = List.copyOf(replies);
         }
     }
 

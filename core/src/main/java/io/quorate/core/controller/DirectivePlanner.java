@@ -60,11 +60,11 @@ final class DirectivePlanner {
             PartitionTracker tracker,
             BiConsumer<String, Directive> sink) {
         String leader = elected.leader().worker();
-        Optional<PartitionReport> leads = tracker.leaderReport(partition);
-        if (!workers.is(elected)) {
+        Optional<PartitionReport> leaderReport = tracker.leaderReport(partition);
+        if (!workers.isCurrentIncarnation(elected)) {
             return;
         }
-        if (leads.isEmpty()) {
+        if (leaderReport.isEmpty()) {
             sink.accept(
                     leader,
                     new Directive.Lead(
@@ -73,7 +73,7 @@ final class DirectivePlanner {
                             partition.configuration(),
                             partition.learners(),
                             elected.incarnation()));
-        } else if (!reportedLearners(leads.get()).equals(sorted(partition.learners()))) {
+        } else if (!reportedLearners(leaderReport.get()).equals(sorted(partition.learners()))) {
             sink.accept(
                     leader, new Directive.SetLearners(partition.partition(), partition.term(), partition.learners()));
         }

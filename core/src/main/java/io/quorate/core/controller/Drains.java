@@ -63,17 +63,17 @@ final class Drains {
     void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         keepRemovedWorkersDrained(batch, effects);
         request.propose(batch);
-        List<String> gone = state.drained().stream()
+        List<String> stopped = state.drained().stream()
                 .filter(id -> workers.find(id).map(Drains::hasStopped).orElse(false) && !state.needs(id))
                 .toList();
-        if (!gone.isEmpty()) {
-            batch.add(new WorkersForgotten(gone));
+        if (!stopped.isEmpty()) {
+            batch.add(new WorkersForgotten(stopped));
         }
     }
 
     /** Missing heartbeats are not enough: a worker that is only partitioned or paused would rejoin as a new worker. */
-    private static boolean hasStopped(WorkerTracker watch) {
-        return watch.down() && (watch.draining || watch.link == Link.REFUSED);
+    private static boolean hasStopped(WorkerTracker tracker) {
+        return tracker.down() && (tracker.draining || tracker.link == Link.REFUSED);
     }
 
     /** A removed worker that restarts on its former disk, for example after a reboot, must not receive replicas. */

@@ -40,10 +40,10 @@ final class MapSender {
         sentVersion = state.mapVersion();
         sentNanos = Optional.of(now.monotonicNanos());
         List<String> receivers = new ArrayList<>();
-        for (WorkerTracker watch : workers.all()) {
-            if (watch.link == Link.CONNECTED) {
-                watch.mapSent(sentVersion, now);
-                receivers.add(watch.id);
+        for (WorkerTracker tracker : workers.all()) {
+            if (tracker.link == Link.CONNECTED) {
+                tracker.mapSent(sentVersion, now);
+                receivers.add(tracker.id);
             }
         }
         effects.accept(new ControllerEffect.SendMap(receivers, cache.map()));
@@ -56,11 +56,11 @@ final class MapSender {
     }
 
     /** Returns the map if the worker's is outdated and none is in flight. */
-    Optional<ClusterMap> mapIfOutdated(WorkerTracker watch, Now now) {
-        if (!watch.needsMap(state.mapVersion(), now)) {
+    Optional<ClusterMap> mapIfOutdated(WorkerTracker tracker, Now now) {
+        if (!tracker.needsMap(state.mapVersion(), now)) {
             return Optional.empty();
         }
-        watch.mapSent(state.mapVersion(), now);
+        tracker.mapSent(state.mapVersion(), now);
         return Optional.of(cache.map());
     }
 

@@ -33,7 +33,7 @@ final class PartitionReconciler {
     private final PartitionIndex index = new PartitionIndex();
     private final SortedMap<Integer, PartitionTracker> trackers = new TreeMap<>();
     private final Election election;
-    private final LeaderMonitor leadership;
+    private final LeaderMonitor leaderMonitor;
     private final Replacement replacement;
     private final DirectivePlanner planner;
 
@@ -52,7 +52,7 @@ final class PartitionReconciler {
         this.state = state;
         this.workers = workers;
         this.election = new Election(state, workers, rules);
-        this.leadership = new LeaderMonitor(state, workers, election);
+        this.leaderMonitor = new LeaderMonitor(state, workers, election);
         this.replacement = new Replacement(state, workers, index, rules);
         this.planner = new DirectivePlanner(workers);
         index.rebuild(state);
@@ -143,18 +143,18 @@ final class PartitionReconciler {
     }
 
     private void sendDirectives(PartitionState partition, PartitionTracker tracker, Now now, DirectiveOutbox outbox) {
-        boolean[] wanted = new boolean[1];
+        boolean[] hasDirectives = new boolean[1];
         boolean due = tracker.backoff.due(now);
         planner.plan(partition, tracker, (worker, directive) -> {
-            wanted[0] = true;
+            hasDirectives[0] = true;
             if (due) {
                 outbox.add(worker, directive);
             }
         });
-        if (wanted[0] && due) {
+        if (hasDirectives[0] && due) {
             tracker.backoff.sent(now);
         }
-        boolean settled = !wanted[0] && settled(partition, tracker);
+        boolean settled = !hasDirectives[0] && settled(partition, tracker);
         if (unsettled.get(partition.partition()) == settled) {
             unsettled.flip(partition.partition());
             unsettledCount += settled ? -1 : 1;
@@ -191,7 +191,7 @@ final class PartitionReconciler {
         Optional<ElectedLeader> elected = partition.elected();
         if (elected.isEmpty()) {
             election.propose(partition, tracker, now, batch);
-        } else if (!leadership.propose(partition, elected.get(), tracker, now, batch)) {
+        } else if (!leaderMonitor.propose(partition, elected.get(), tracker, now, batch)) {
             replacement.propose(partition, tracker, now, batch);
         }
     }

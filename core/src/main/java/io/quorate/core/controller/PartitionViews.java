@@ -89,15 +89,15 @@ final class PartitionViews {
     }
 
     private PartitionView view(PartitionState partition, int target) {
-        Optional<PartitionTracker> watch =
+        Optional<PartitionTracker> tracker =
                 active.map(current -> current.partitions().tracker(partition.partition()));
         List<ReplicaView> replicas = partition.configuration().members().stream()
-                .map(member -> replica(member, partition, watch))
+                .map(member -> replica(member, partition, tracker))
                 .toList();
         List<ReplicaView> learners = partition.learners().stream()
-                .map(member -> replica(member, partition, watch))
+                .map(member -> replica(member, partition, tracker))
                 .toList();
-        Condition condition = condition(partition, watch, replicas, target);
+        Condition condition = condition(partition, tracker, replicas, target);
         return new PartitionView(
                 partition.partition(),
                 partition.term(),
@@ -113,23 +113,23 @@ final class PartitionViews {
     private record Condition(String name, String detail) {}
 
     private Condition condition(
-            PartitionState partition, Optional<PartitionTracker> watch, List<ReplicaView> replicas, int target) {
+            PartitionState partition, Optional<PartitionTracker> tracker, List<ReplicaView> replicas, int target) {
         if (!hasLeader(partition)) {
-            return leaderless(partition, watch);
+            return leaderless(partition, tracker);
         }
         if (partition.move().isPresent()) {
             return new Condition("moving", moving(partition.learners()));
         }
         return noQuorum(partition)
-                .or(() -> damage(partition, watch))
+                .or(() -> damage(partition, tracker))
                 .or(() -> shortage(partition, replicas, target))
                 .map(detail -> new Condition("under-replicated", detail))
                 .orElse(new Condition("healthy", ""));
     }
 
-    private Condition leaderless(PartitionState partition, Optional<PartitionTracker> watch) {
+    private Condition leaderless(PartitionState partition, Optional<PartitionTracker> tracker) {
         if (partition.elected().isEmpty()) {
-            SortedSet<String> awaited = awaited(partition, watch);
+            SortedSet<String> awaited = awaited(partition, tracker);
             return awaited.isEmpty()
                     ? new Condition("electing", "a leader is being elected")
                     : new Condition("stuck", electionNeeds(awaited));
@@ -162,9 +162,10 @@ final class PartitionViews {
                 : Optional.of("no quorum for reads and writes: " + unreachable(missing));
     }
 
-    private static Optional<String> damage(PartitionState partition, Optional<PartitionTracker> watch) {
+    private static Optional<String> damage(PartitionState partition, Optional<PartitionTracker> tracker) {
         String damaged = partition.configuration().members().stream()
-                .filter(member -> watch.filter(found -> found.isDamaged(member)).isPresent())
+                .filter(member ->
+                        tracker.filter(found -> found.isDamaged(member)).isPresent())
                 .map(Member::worker)
                 .collect(Collectors.joining(", "));
         return damaged.isEmpty()
@@ -227,10 +228,10 @@ final class PartitionViews {
     }
 
     /** Returns the workers that must return before the fence can complete; empty if the reachable ones are enough. */
-    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> watch) {
+    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> tracker) {
         SortedSet<Member> reachable = new TreeSet<>(partition.fenceTargets());
         reachable.removeIf(member -> !alive(member)
-                && !watch.map(found -> found.fenced.containsKey(member)).orElse(false));
+                && !tracker.map(found -> found.fenced.containsKey(member)).orElse(false));
         SortedSet<String> awaited = new TreeSet<>();
         if (!ControllerRules.STANDARD.fenceIsComplete(partition, reachable, member -> !alive(member))) {
             partition.retained().stream()
@@ -248,9 +249,10 @@ final class PartitionViews {
         return awaited;
     }
 
-    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> watch) {
-        Optional<PartitionReport> own = watch.flatMap(found -> Optional.ofNullable(found.reports.get(member.worker())));
-        Optional<PartitionReport> leader = watch.flatMap(found -> found.leaderReport(partition));
+    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> tracker) {
+        Optional<PartitionReport> own =
+                tracker.flatMap(found -> Optional.ofNullable(found.reports.get(member.worker())));
+        Optional<PartitionReport> leader = tracker.flatMap(found -> found.leaderReport(partition));
         Optional<PeerProgress> progress = leader.flatMap(report -> report.peers().stream()
                 .filter(peer -> peer.member().equals(member))
                 .findFirst());

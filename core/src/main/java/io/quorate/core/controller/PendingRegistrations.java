@@ -55,18 +55,21 @@ final class PendingRegistrations {
         Optional<Integer> proposedQuorum = Optional.empty();
         List<Waiting> all = new ArrayList<>(waiting.values());
         for (Waiting each : all) {
-            Optional<Integer> wanted = each.heartbeat.writeQuorum();
-            if (quorumUnset && proposedQuorum.isPresent() && wanted.isPresent() && !proposedQuorum.equals(wanted)) {
+            Optional<Integer> requested = each.heartbeat.writeQuorum();
+            if (quorumUnset
+                    && proposedQuorum.isPresent()
+                    && requested.isPresent()
+                    && !proposedQuorum.equals(requested)) {
                 continue;
             }
             switch (admission.evaluate(each.heartbeat, now)) {
                 case Verdict.Register register -> {
                     batch.add(new WorkerRegistered(register.worker()));
-                    proposedQuorum = proposedQuorum.or(() -> wanted);
+                    proposedQuorum = proposedQuorum.or(() -> requested);
                 }
                 case Verdict.Known known -> drop(each, new NotReady("try again"), effects);
                 case Verdict.Wait wait -> drop(each, new NotReady(wait.reason()), effects);
-                case Verdict.Reject reject -> drop(each, reject.answer(), effects);
+                case Verdict.Reject reject -> drop(each, reject.rejection(), effects);
             }
         }
         if (quorumUnset) {

@@ -37,13 +37,13 @@ final class ReportProcessor {
     /** Processes a registered worker's heartbeat; returns whether it has evidence of a failure. */
     boolean heartbeat(Heartbeat heartbeat, Now now) {
         WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
-        boolean drainingBefore = tracker.draining;
-        boolean goodBefore = tracker.healthy();
+        boolean wasDraining = tracker.draining;
+        boolean wasHealthy = tracker.healthy();
         tracker.heartbeatReceived(heartbeat, now);
         boolean newEvidence = recordFailureEvidence(tracker, heartbeat);
-        boolean changed = !workers.heartbeatReceived(tracker, now).isEmpty() || drainingBefore != tracker.draining;
+        boolean changed = !workers.heartbeatReceived(tracker, now).isEmpty() || wasDraining != tracker.draining;
         recordReplicas(tracker, heartbeat);
-        if (changed || goodBefore != tracker.healthy()) {
+        if (changed || wasHealthy != tracker.healthy()) {
             partitions.markWorkerDirty(tracker.id);
             partitions.markPendingRepairsDirty();
         }
@@ -77,9 +77,9 @@ final class ReportProcessor {
             }
         }
         if (heartbeat.full()) {
-            BitSet gone = (BitSet) tracker.held.clone();
-            gone.andNot(reported);
-            gone.stream().forEach(partition -> notHeld(tracker, partition));
+            BitSet dropped = (BitSet) tracker.held.clone();
+            dropped.andNot(reported);
+            dropped.stream().forEach(partition -> notHeld(tracker, partition));
             if (!tracker.fullReport) {
                 tracker.fullReport = true;
                 partitions.markWorkerDirty(tracker.id);
@@ -178,8 +178,8 @@ final class ReportProcessor {
             partitions.tracker(partition).forget(worker);
             partitions.markDirty(partition);
         });
-        BitSet concerned = partitions.index().of(worker);
-        concerned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
+        BitSet assigned = partitions.index().of(worker);
+        assigned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
         tracker.restarted(now);
         workers.all().forEach(other -> other.unreachable.remove(worker));
         partitions.markWorkerDirty(worker);

@@ -12,7 +12,7 @@ final class RequestSlot {
     /** The error for a request whose proposal was not confirmed. */
     static final String UNKNOWN_OUTCOME = "The change may not have been committed. Check, and try again.";
 
-    private record Pending(long requestId, MetadataRecord record, BooleanSupplier holds) {}
+    private record Pending(long requestId, MetadataRecord record, BooleanSupplier isApplied) {}
 
     private Optional<Pending> pending = Optional.empty();
     private boolean proposed;
@@ -28,10 +28,10 @@ final class RequestSlot {
             Optional<String> problem,
             BooleanSupplier isApplied,
             Consumer<ControllerEffect> effects) {
-        Optional<String> refusal =
+        Optional<String> rejection =
                 pending.isPresent() ? Optional.of("Another request is in progress. Try again.") : problem;
-        if (refusal.isPresent() || isApplied.getAsBoolean()) {
-            effects.accept(new AdminReply(requestId, refusal));
+        if (rejection.isPresent() || isApplied.getAsBoolean()) {
+            effects.accept(new AdminReply(requestId, rejection));
         } else {
             pending = Optional.of(new Pending(requestId, record, isApplied));
         }
@@ -58,7 +58,7 @@ final class RequestSlot {
     void reply(Consumer<ControllerEffect> effects) {
         pending.ifPresent(request -> effects.accept(new AdminReply(
                 request.requestId(),
-                request.holds().getAsBoolean() ? Optional.empty() : Optional.of(UNKNOWN_OUTCOME))));
+                request.isApplied().getAsBoolean() ? Optional.empty() : Optional.of(UNKNOWN_OUTCOME))));
         pending = Optional.empty();
         proposed = false;
     }

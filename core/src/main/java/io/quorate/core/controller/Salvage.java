@@ -75,8 +75,8 @@ final class Salvage {
     boolean isRequired() {
         return recoveredMillis.isPresent()
                 && state.salvages().stream()
-                        .noneMatch(mark -> mark.kind() == SalvageRecord.Kind.CONTROLLERS
-                                && mark.atMillis() == recoveredMillis.getAsLong());
+                        .noneMatch(salvage -> salvage.kind() == SalvageRecord.Kind.CONTROLLERS
+                                && salvage.atMillis() == recoveredMillis.getAsLong());
     }
 
     /** Suspends the controller until a salvage, because a worker has seen a change that the state is missing. */
@@ -128,11 +128,11 @@ final class Salvage {
     private List<Heartbeat> staleHeartbeats(Now now) {
         List<String> down = workers.all().stream()
                 .filter(WorkerTracker::down)
-                .map(watch -> watch.id)
+                .map(tracker -> tracker.id)
                 .toList();
         boolean readable = upgrades.blockers(FeatureLevel.V0_3, down).isEmpty();
         return staleDisks.held(now).stream()
-                .filter(copy -> readable && copy.software().level() >= FeatureLevel.V0_3)
+                .filter(heartbeat -> readable && heartbeat.software().level() >= FeatureLevel.V0_3)
                 .toList();
     }
 
@@ -144,15 +144,16 @@ final class Salvage {
         boolean required = isRequired();
         List<Heartbeat> stale = staleHeartbeats(now);
         Map<Integer, Map<Member, PartitionReport>> onStaleDisks = new TreeMap<>();
-        stale.forEach(copy -> copy.reports()
+        stale.forEach(heartbeat -> heartbeat
+                .reports()
                 .forEach(report -> onStaleDisks
                         .computeIfAbsent(report.partition(), _ -> new TreeMap<>(Members.ORDER))
-                        .put(copy.member(), report)));
+                        .put(heartbeat.member(), report)));
         List<SurvivingReplicas> affected = new ArrayList<>();
         for (int number = 0;
                 number < state.settings().map(ClusterSettings::partitions).orElse(0);
                 number++) {
-            SurvivingReplicas remains = new SurvivingReplicas(
+            SurvivingReplicas survivors = new SurvivingReplicas(
                     number,
                     state,
                     partitions.tracker(number),
@@ -162,8 +163,8 @@ final class Salvage {
             boolean hasStaleDisk = state.partition(number)
                     .filter(partition -> stale.stream().map(Heartbeat::member).anyMatch(partition::needs))
                     .isPresent();
-            if (required || hasStaleDisk || !remains.isLossless()) {
-                affected.add(remains);
+            if (required || hasStaleDisk || !survivors.isLossless()) {
+                affected.add(survivors);
             }
         }
         return affected;
@@ -177,14 +178,14 @@ final class Salvage {
             return Optional.of("There is nothing to salvage: every partition can elect a leader.");
         }
         boolean awaitingReports =
-                workers.all().stream().anyMatch(watch -> !watch.down() && !(watch.up() && watch.fullReport));
+                workers.all().stream().anyMatch(tracker -> !tracker.down() && !(tracker.up() && tracker.fullReport));
         if (awaitingReports || now.monotonicNanos() - reportDeadlineNanos < 0) {
             return Optional.of(
                     "Still waiting for workers to report, so the plan is not final. Try again in a few seconds.");
         }
         List<String> down = workers.all().stream()
                 .filter(WorkerTracker::down)
-                .map(watch -> watch.id)
+                .map(tracker -> tracker.id)
                 .toList();
         return upgrades.blockers(Salvaged.LEVEL, down).or(() -> tooFewWorkers(affected));
     }
@@ -198,7 +199,7 @@ final class Salvage {
                 ? ""
                 : ", or lower the quorum with 'quorate config set write-quorum " + left + "'";
         String cancel = liveWorkers()
-                .map(watch -> watch.id)
+                .map(tracker -> tracker.id)
                 .filter(id -> state.drained().contains(id))
                 .findFirst()
                 .map(id -> ", or cancel a drain with 'quorate drain " + id + " --cancel'")
@@ -230,27 +231,28 @@ final class Salvage {
                         ? Optional.empty()
                         : Optional.of("The lost workers are " + plan.gone() + ", not " + gone
                                 + ". Review the salvage plan again."));
-        SalvageRecord mark = new SalvageRecord(
+        SalvageRecord salvage = new SalvageRecord(
                 plan.kind(),
                 isRequired() ? recoveredMillis.orElseThrow() : now.wallMillis(),
                 plan.gone(),
                 plan.losses().stream().map(SalvagePlan.Loss::partition).toList());
         Salvaged salvaged = new Salvaged(
                 state.mapVersion(),
-                mark,
+                salvage,
                 Stream.concat(
-                                liveWorkers().flatMap(watch -> workers.memberOf(watch.id).stream()),
+                                liveWorkers().flatMap(tracker -> workers.memberOf(tracker.id).stream()),
                                 staleHeartbeats(now).stream().map(Heartbeat::member))
                         .toList(),
                 restarted(affected(now)),
-                liveWorkers().mapToLong(watch -> watch.mapVersion).reduce(state.mapVersion(), Math::max) + VERSION_GAP,
+                liveWorkers().mapToLong(tracker -> tracker.mapVersion).reduce(state.mapVersion(), Math::max)
+                        + VERSION_GAP,
                 accessVersion() + (isRequired() ? VERSION_GAP : 0));
         if (request.record().isEmpty()) {
             accepted = new StaleDisksAccepted(
                     state.mapVersion(),
                     staleHeartbeats(now).stream().map(RegisteredWorker::of).toList());
         }
-        request.add(requestId, salvaged, problem, () -> state.salvages().contains(mark), effects);
+        request.add(requestId, salvaged, problem, () -> state.salvages().contains(salvage), effects);
     }
 
     /** Adds a confirmed salvage to the batch. The abandoned workers do not block the feature level. */
@@ -277,7 +279,7 @@ final class Salvage {
 
     private long accessVersion() {
         return liveWorkers()
-                .mapToLong(watch -> watch.accessVersion)
+                .mapToLong(tracker -> tracker.accessVersion)
                 .filter(version -> version != AccessRules.UNKNOWN.version())
                 .reduce(state.access().version(), Math::max);
     }

@@ -177,7 +177,7 @@ final class Upgrades {
                 .filter(id -> !leaving.contains(id))
                 .forEach(id -> all.put(
                         WORKER + id,
-                        workers.find(id).map(watch -> watch.software).orElse(Software.UNKNOWN)));
+                        workers.find(id).map(tracker -> tracker.software).orElse(Software.UNKNOWN)));
         return all;
     }
 }

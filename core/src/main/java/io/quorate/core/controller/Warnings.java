@@ -16,7 +16,7 @@ final class Warnings {
     static List<String> all(ControllerSettings settings, ClusterState state, ActiveController active) {
         List<String> lines = new ArrayList<>();
         leaderRegion(settings, state).ifPresent(lines::add);
-        SortedSet<String> awaited = active.partitions().replacement().awaitedInTheirRegions();
+        SortedSet<String> awaited = active.partitions().replacement().unreplacedInRegion();
         if (!awaited.isEmpty()) {
             lines.add("the replicas on " + String.join(", ", awaited)
                     + " are not replaced, because writes would then be acknowledged within one region: bring those"
@@ -34,10 +34,10 @@ final class Warnings {
 
     /** Present if the cluster has partitions but no worker in LEADER_REGION. */
     static Optional<String> leaderRegion(ControllerSettings settings, ClusterState state) {
-        String wanted = settings.leaderRegion();
-        if (wanted.isEmpty()
+        String leaderRegion = settings.leaderRegion();
+        if (leaderRegion.isEmpty()
                 || state.partitions().isEmpty()
-                || state.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), wanted))) {
+                || state.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), leaderRegion))) {
             return Optional.empty();
         }
         List<String> regions = state.workers().values().stream()
@@ -46,10 +46,10 @@ final class Warnings {
                 .distinct()
                 .sorted()
                 .toList();
-        return Optional.of("LEADER_REGION is '" + wanted + "' on controller " + settings.id()
+        return Optional.of("LEADER_REGION is '" + leaderRegion + "' on controller " + settings.id()
                 + ", but no worker is in that region ("
                 + (regions.isEmpty() ? "none has a ZONE" : "they are in " + String.join(", ", regions))
                 + "), so leaders are placed anywhere: correct LEADER_REGION and restart the controller, or start"
-                + " workers with ZONE=" + wanted + "/<zone>");
+                + " workers with ZONE=" + leaderRegion + "/<zone>");
     }
 }

@@ -46,27 +46,27 @@ final class WorkerViews {
 
     private WorkerView view(
             RegisteredWorker worker, SortedMap<String, Integer> leads, SortedMap<String, Integer> holds, Now now) {
-        WorkerTracker watch = active.workers().tracker(worker.id(), now);
+        WorkerTracker tracker = active.workers().tracker(worker.id(), now);
         return new WorkerView(
                 worker.id(),
                 worker.address(),
                 worker.disk(),
                 worker.incarnation(),
                 worker.zone(),
-                status(watch, state.drained().contains(worker.id())),
-                Math.max(0, now.millisSince(watch.silentSinceNanos)),
-                Math.min(MAX_PHI, watch.detector.phi(now.monotonicNanos())),
-                watch.skewMillis,
+                status(tracker, state.drained().contains(worker.id())),
+                Math.max(0, now.millisSince(tracker.silentSinceNanos)),
+                Math.min(MAX_PHI, tracker.detector.phi(now.monotonicNanos())),
+                tracker.skewMillis,
                 leads.getOrDefault(worker.id(), 0),
                 holds.getOrDefault(worker.id(), 0),
-                watch.software,
-                watch.diskLow);
+                tracker.software,
+                tracker.diskLow);
     }
 
-    private static Status status(WorkerTracker watch, boolean drained) {
-        return switch (watch.condition) {
-            case UP -> watch.draining || drained ? Status.DRAINING : Status.UP;
-            case UNHEARD, SUSPECTED -> Status.SUSPECTED;
+    private static Status status(WorkerTracker tracker, boolean drained) {
+        return switch (tracker.condition) {
+            case UP -> tracker.draining || drained ? Status.DRAINING : Status.UP;
+            case UNKNOWN, SUSPECTED -> Status.SUSPECTED;
             case DOWN -> Status.DOWN;
         };
     }

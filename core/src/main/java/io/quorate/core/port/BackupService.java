@@ -42,7 +42,7 @@ public interface BackupService {
     void stop(Consumer<Optional<String>> callback);
 
     /** Starts restoring this cluster to a restore point. */
-    void restore(String target, RestorePoint.Location mark, Consumer<Optional<String>> callback);
+    void restore(String target, RestorePoint.Location location, Consumer<Optional<String>> callback);
 
     /** Adds the backup's roles, and its users that do not exist in this cluster. */
     void restoreUsers(String target, Consumer<Optional<String>> callback);

@@ -35,7 +35,7 @@ public interface ControllerService {
     void submit(AdminRequest request, Consumer<Optional<String>> callback);
 
     /** Returns the predicted result of a change. Active controller only. */
-    ChangePlan plan(ChangePlan.Change question);
+    ChangePlan plan(ChangePlan.Change change);
 
     /** Returns what a salvage would discard now. Active controller only. */
     SalvagePlan salvagePlan();

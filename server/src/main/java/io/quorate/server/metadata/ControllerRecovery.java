@@ -175,7 +175,7 @@ public final class ControllerRecovery {
                 .filter(peer -> peer.id().equals(id()))
                 .findFirst()
                 .orElseThrow();
-        LogEntryProto alone = LogEntryProto.newBuilder()
+        LogEntryProto configuration = LogEntryProto.newBuilder()
                 .setTerm(snapshot.epoch())
                 .setIndex(snapshot.index())
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
@@ -187,14 +187,14 @@ public final class ControllerRecovery {
             Files.delete(leftover);
         }
         SnapshotFiles.writeSynced(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
-        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(alone.toByteArray()));
+        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(configuration.toByteArray()));
         SnapshotFiles.writeSynced(
                 snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
                 Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.write(directory.resolve(MetadataDirectory.NEXT_STORAGE).resolve(MARKER_PREFIX + nowMillis), new byte[0]);
-        for (Path made :
+        for (Path created :
                 List.of(log, snapshots, log.resolve(".."), directory.resolve(MetadataDirectory.NEXT_STORAGE))) {
-            Directories.sync(made);
+            Directories.sync(created);
         }
     }
 }

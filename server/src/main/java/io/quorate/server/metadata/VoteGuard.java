@@ -27,12 +27,12 @@ final class VoteGuard {
     private final MetadataDirectory directory;
 
     /** How many other controllers must have reported a log. Zero for a joining controller, which knows no peers. */
-    private final int witnessesNeeded;
+    private final int reportsNeeded;
 
     /** The initial members that have not been sent a vote request yet; any of them may have the only log. */
     private final Set<String> notYetPolled = new HashSet<>();
 
-    private final Set<String> witnesses = new HashSet<>();
+    private final Set<String> peersWithLog = new HashSet<>();
     private long highestTerm;
     private boolean logExists;
     private boolean warned;
@@ -40,7 +40,7 @@ final class VoteGuard {
     VoteGuard(MetadataLogSettings settings, MetadataDirectory directory) {
         this.id = settings.controllerId();
         this.directory = directory;
-        this.witnessesNeeded = directory.isReconfigured() ? 0 : settings.peers().size() / 2 + 1;
+        this.reportsNeeded = directory.isReconfigured() ? 0 : settings.peers().size() / 2 + 1;
         this.logExists = directory.isReconfigured();
         settings.peers().forEach(peer -> notYetPolled.add(peer.id()));
         notYetPolled.remove(id);
@@ -52,7 +52,7 @@ final class VoteGuard {
             return;
         }
         if (request.getCandidateLastEntry().getTerm() > 0) {
-            witness(request.getServerRequest().getRequestorId().toStringUtf8(), request.getCandidateTerm());
+            recordLog(request.getServerRequest().getRequestorId().toStringUtf8(), request.getCandidateTerm());
         }
         if (logExists) {
             warn();
@@ -71,7 +71,7 @@ final class VoteGuard {
         notYetPolled.remove(voter);
         logExists |= request.getCandidateLastEntry().getTerm() > 0;
         if (reply.getLastEntry().getTerm() > 0) {
-            witness(voter, reply.getTerm());
+            recordLog(voter, reply.getTerm());
         }
         if (logExists || !notYetPolled.isEmpty()) {
             return reply.toBuilder()
@@ -90,8 +90,8 @@ final class VoteGuard {
     /** Throws if the leader may have been deposed by a vote that this controller has since lost. */
     synchronized void beforeFollowing(String leader, long term) throws IOException {
         if (!directory.mayVote()) {
-            witness(leader, term);
-            if (witnesses.size() < witnessesNeeded || term < highestTerm) {
+            recordLog(leader, term);
+            if (peersWithLog.size() < reportsNeeded || term < highestTerm) {
                 throw rejection();
             }
         }
@@ -115,11 +115,11 @@ final class VoteGuard {
         }
     }
 
-    private void witness(String other, long term) {
+    private void recordLog(String other, long term) {
         logExists = true;
         highestTerm = Math.max(highestTerm, term);
-        if (witnesses.size() < witnessesNeeded) {
-            witnesses.add(other);
+        if (peersWithLog.size() < reportsNeeded) {
+            peersWithLog.add(other);
         }
     }
 

@@ -18,24 +18,24 @@ import java.util.stream.IntStream;
  */
 final class RestorePointBuffer {
     /** Above this many buffered positions, every second restore point is discarded. */
-    private static final int MAX_WAITING_ENDS = 1 << 19;
+    private static final int MAX_BUFFERED_POSITIONS = 1 << 19;
 
     /** The maximum number of positions per catalog write. */
-    private static final int MAX_WRITTEN_ENDS = 1 << 16;
+    private static final int MAX_POSITIONS_PER_WRITE = 1 << 16;
 
     /** After a change, this many points are written individually. */
     private static final int UNBATCHED_POINTS = 10;
 
     private static final int IDLE_BATCH_POINTS = 30;
 
-    private record End(long requestedNanos, LogPosition position) {}
+    private record CommitPosition(long requestedNanos, LogPosition position) {}
 
     private final int partitions;
-    private final Map<Integer, End> open = new TreeMap<>();
-    private List<RestorePoint> waiting = new ArrayList<>();
-    private List<LogPosition> lastEnds = List.of();
+    private final Map<Integer, CommitPosition> received = new TreeMap<>();
+    private List<RestorePoint> buffered = new ArrayList<>();
+    private List<LogPosition> lastPositions = List.of();
 
-    /** How many consecutive points have repeated {@link #lastEnds}. */
+    /** How many consecutive points have repeated {@link #lastPositions}. */
     private long repeats;
 
     /** How many of the oldest buffered points must be written now. */
@@ -50,28 +50,29 @@ final class RestorePointBuffer {
 
     /** A restore point is complete once every partition has replied, in any round. */
     void received(int partition, long requestedNanos, LogPosition position, Now now) {
-        open.put(partition, new End(requestedNanos, position));
-        if (open.size() < partitions) {
+        received.put(partition, new CommitPosition(requestedNanos, position));
+        if (received.size() < partitions) {
             return;
         }
-        long tookMillis = open.values().stream()
+        long tookMillis = received.values().stream()
                 .mapToLong(end -> now.millisSince(end.requestedNanos()))
                 .max()
                 .orElseThrow();
-        List<LogPosition> ends = open.values().stream().map(End::position).toList();
+        List<LogPosition> ends =
+                received.values().stream().map(CommitPosition::position).toList();
         // Both times are rounded outwards.
-        waiting.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, ends));
-        repeats = ends.equals(lastEnds) ? repeats + 1 : 0;
-        lastEnds = ends;
-        open.clear();
-        if (waiting.size() * partitions > MAX_WAITING_ENDS) {
-            waiting = new ArrayList<>(IntStream.iterate(0, i -> i < waiting.size(), i -> i + 2)
-                    .mapToObj(waiting::get)
+        buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, ends));
+        repeats = ends.equals(lastPositions) ? repeats + 1 : 0;
+        lastPositions = ends;
+        received.clear();
+        if (buffered.size() * partitions > MAX_BUFFERED_POSITIONS) {
+            buffered = new ArrayList<>(IntStream.iterate(0, i -> i < buffered.size(), i -> i + 2)
+                    .mapToObj(buffered::get)
                     .toList());
-            due = waiting.size();
+            due = buffered.size();
         }
         if (repeats < UNBATCHED_POINTS || repeats % IDLE_BATCH_POINTS == 0) {
-            due = waiting.size();
+            due = buffered.size();
         }
     }
 
@@ -81,26 +82,26 @@ final class RestorePointBuffer {
 
     /** Makes all buffered points due, and returns their number. */
     int flush() {
-        due = waiting.size();
+        due = buffered.size();
         flushing = due > 0;
         return due;
     }
 
     /** Returns the last buffered point with the same positions as a written one. */
     Optional<RestorePoint> lastRepeating(RestorePoint written) {
-        return waiting.stream()
+        return buffered.stream()
                 .takeWhile(point -> !flushing && point.ends().equals(written.ends()))
                 .reduce((_, later) -> later);
     }
 
     List<RestorePoint> unwritten() {
-        return waiting.stream().limit(MAX_WRITTEN_ENDS / partitions).toList();
+        return buffered.stream().limit(MAX_POSITIONS_PER_WRITE / partitions).toList();
     }
 
     void written(List<RestorePoint> points) {
-        int before = waiting.size();
-        waiting.removeAll(points);
-        due = Math.max(0, due - (before - waiting.size()));
+        int before = buffered.size();
+        buffered.removeAll(points);
+        due = Math.max(0, due - (before - buffered.size()));
         flushing &= due > 0;
     }
 }

@@ -42,16 +42,16 @@ public final class RestoreScheduler {
 
     /** Returns each member's remaining work. */
     public Map<Member, RestoreRequest> nextRound() {
-        Map<Member, RestoreRequest> wanted = new TreeMap<>(Members.ORDER);
+        Map<Member, RestoreRequest> requests = new TreeMap<>(Members.ORDER);
         state.partitions()
                 .forEach((number, partition) -> partition.fenceTargets().stream()
                         .filter(member ->
                                 !reports.getOrDefault(member, noReport).done().contains(number))
-                        .forEach(member -> wanted.computeIfAbsent(
+                        .forEach(member -> requests.computeIfAbsent(
                                         member, _ -> new RestoreRequest(restore, new ArrayList<>()))
                                 .partitions()
                                 .add(number)));
-        return wanted;
+        return requests;
     }
 
     public void received(String worker, RestoreProgress progress, Now now) {
@@ -76,7 +76,7 @@ public final class RestoreScheduler {
 
     public int replicasLeft() {
         return nextRound().values().stream()
-                .mapToInt(wanted -> wanted.partitions().size())
+                .mapToInt(request -> request.partitions().size())
                 .sum();
     }
 

@@ -110,10 +110,10 @@ public final class Election {
                 .anyMatch(member -> isSuitable(tracker, member) && greatest.equals(tracker.fenced.get(member)));
     }
 
-    private static NavigableMap<Member, LogPosition> replies(PartitionTracker tracker, Predicate<Member> wanted) {
+    private static NavigableMap<Member, LogPosition> replies(PartitionTracker tracker, Predicate<Member> filter) {
         NavigableMap<Member, LogPosition> matching = new TreeMap<>(Members.ORDER);
         tracker.fenced.forEach((member, last) -> {
-            if (wanted.test(member)) {
+            if (filter.test(member)) {
                 matching.put(member, last);
             }
         });

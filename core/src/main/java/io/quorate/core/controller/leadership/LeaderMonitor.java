@@ -102,7 +102,7 @@ public final class LeaderMonitor {
                 .or(() -> damage(partition, leader, tracker))
                 .filter(reason -> worker.failoverLimiter.allows(now));
         if (suspicion.isPresent()) {
-            worker.failoverLimiter.spend(now);
+            worker.failoverLimiter.recordFailover(now);
             return suspicion;
         }
         return notLeading(partition, worker, tracker, now);

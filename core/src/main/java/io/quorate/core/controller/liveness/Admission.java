@@ -39,7 +39,7 @@ public final class Admission {
         record Wait(String reason) implements Verdict {}
 
         /** The sender is rejected permanently. */
-        record Reject(Rejected answer) implements Verdict {}
+        record Reject(Rejected rejection) implements Verdict {}
     }
 
     private final ClusterState state;
@@ -123,8 +123,8 @@ public final class Admission {
     private Verdict sameDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         boolean sameAddress = heartbeat.address().equals(known.address());
         if (Incarnation.isLater(heartbeat.incarnation(), known.incarnation())) {
-            boolean gone = sameAddress || heartbeat.stopped() == known.incarnation();
-            return gone || silent(known, settings.heartbeatTimeoutMillis(), now)
+            boolean stopped = sameAddress || heartbeat.stopped() == known.incarnation();
+            return stopped || silent(known, settings.heartbeatTimeoutMillis(), now)
                     ? register(heartbeat, now)
                     : contested(heartbeat, known, now);
         }
@@ -202,20 +202,20 @@ public final class Admission {
             return possiblyStale(heartbeat, now);
         }
         ClusterSettings cluster = state.settings().orElseThrow();
-        Optional<Integer> wanted = heartbeat.writeQuorum();
-        if (wanted.isPresent() && !stale.getAsBoolean()) {
+        Optional<Integer> requested = heartbeat.writeQuorum();
+        if (requested.isPresent() && !stale.getAsBoolean()) {
             Optional<Integer> stored = cluster.writeQuorum();
-            if (stored.isPresent() && !stored.equals(wanted)) {
+            if (stored.isPresent() && !stored.equals(requested)) {
                 return new Reject(otherSettings(
-                        "WRITE_QUORUM is " + wanted.get() + " here, but the cluster has WRITE_QUORUM " + stored.get()
+                        "WRITE_QUORUM is " + requested.get() + " here, but the cluster has WRITE_QUORUM " + stored.get()
                                 + ": remove the setting, or change the cluster with \"quorate config set write-quorum "
-                                + wanted.get() + "\""));
+                                + requested.get() + "\""));
             }
-            if (!ClusterSettings.isValid(cluster.replicas(), wanted.get())) {
-                return new Reject(otherSettings("WRITE_QUORUM is " + wanted.get()
+            if (!ClusterSettings.isValid(cluster.replicas(), requested.get())) {
+                return new Reject(otherSettings("WRITE_QUORUM is " + requested.get()
                         + " here, but it must be 1 to REPLICAS, which is " + cluster.replicas()
                         + ": correct it, or change the cluster with \"quorate config set replicas "
-                        + Math.max(1, wanted.get()) + "\""));
+                        + Math.max(1, requested.get()) + "\""));
             }
         }
         return new Register(RegisteredWorker.of(heartbeat));

@@ -13,21 +13,23 @@ public final class FailoverLimiter {
     /** Failovers within this time of the first belong to the same batch. */
     private static final long BATCH_MILLIS = 2_000;
 
-    private boolean spent;
-    private long spentNanos;
+    private boolean batchStarted;
+    private long batchStartNanos;
 
     public boolean allows(Now now) {
-        return !spent || !now.hasElapsed(spentNanos, BATCH_MILLIS) || now.hasElapsed(spentNanos, MIN_INTERVAL_MILLIS);
+        return !batchStarted
+                || !now.hasElapsed(batchStartNanos, BATCH_MILLIS)
+                || now.hasElapsed(batchStartNanos, MIN_INTERVAL_MILLIS);
     }
 
-    public void spend(Now now) {
-        if (!spent || now.hasElapsed(spentNanos, MIN_INTERVAL_MILLIS)) {
-            spent = true;
-            spentNanos = now.monotonicNanos();
+    public void recordFailover(Now now) {
+        if (!batchStarted || now.hasElapsed(batchStartNanos, MIN_INTERVAL_MILLIS)) {
+            batchStarted = true;
+            batchStartNanos = now.monotonicNanos();
         }
     }
 
     void reset() {
-        spent = false;
+        batchStarted = false;
     }
 }

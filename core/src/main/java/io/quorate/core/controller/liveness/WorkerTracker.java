@@ -28,7 +28,7 @@ public final class WorkerTracker {
     /** The failure detector's verdict. */
     public enum Condition {
         /** No heartbeat has arrived since this controller became active. */
-        UNHEARD,
+        UNKNOWN,
         /** Heartbeats arrive. */
         UP,
         /** The worker has probably failed; its leaders fail over. */
@@ -39,7 +39,7 @@ public final class WorkerTracker {
 
     public final String id;
     public final PhiAccrualDetector detector;
-    public Condition condition = Condition.UNHEARD;
+    public Condition condition = Condition.UNKNOWN;
     public Link link = Link.DISCONNECTED;
 
     /** The time of the last heartbeat, moved forward by this controller's own pauses. */
@@ -144,7 +144,7 @@ public final class WorkerTracker {
     }
 
     /** Whether refused connections may date from before this incarnation started. */
-    boolean justStarted(Now now) {
+    boolean inStartupGracePeriod(Now now) {
         return registeredNanos
                 .filter(then -> !now.hasElapsed(then, STARTUP_GRACE_MILLIS))
                 .isPresent();

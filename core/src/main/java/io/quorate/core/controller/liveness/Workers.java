@@ -135,20 +135,20 @@ public final class Workers {
 
     /** Requires two witnesses, which may include this controller; one suffices in a small cluster. */
     private boolean refusesConnections(WorkerTracker tracker, Now now) {
-        if (tracker.justStarted(now)) {
+        if (tracker.inStartupGracePeriod(now)) {
             return false;
         }
-        int witnesses = tracker.link == Link.REFUSED ? 1 : 0;
+        int observers = tracker.link == Link.REFUSED ? 1 : 0;
         int others = 0;
         for (WorkerTracker other : trackers.values()) {
             if (other == tracker || !other.up()) {
                 continue;
             }
             others++;
-            witnesses += other.unreachable.contains(tracker.id) ? 1 : 0;
+            observers += other.unreachable.contains(tracker.id) ? 1 : 0;
         }
         boolean oneIsEnough = others <= FEW_OTHERS && tracker.link != Link.CONNECTED;
-        return witnesses >= 2 || (witnesses == 1 && oneIsEnough);
+        return observers >= 2 || (observers == 1 && oneIsEnough);
     }
 
     public boolean hasCurrentDisk(Member member) {
@@ -161,7 +161,7 @@ public final class Workers {
     }
 
     /** Whether the elected incarnation is still the worker's current one. */
-    public boolean is(ElectedLeader elected) {
+    public boolean isCurrentIncarnation(ElectedLeader elected) {
         return state.worker(elected.leader().worker())
                 .filter(worker -> worker.member().equals(elected.leader()))
                 .filter(worker -> worker.incarnation() == elected.incarnation())

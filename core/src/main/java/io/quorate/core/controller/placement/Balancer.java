@@ -32,10 +32,10 @@ import java.util.stream.Stream;
  */
 public final class Balancer {
     /** One leadership transfer per this many partitions may run at once, but at least MOVES_AT_ONCE. */
-    private static final int PARTITIONS_PER_RETURN = 32;
+    private static final int PARTITIONS_PER_TRANSFER = 32;
 
     /** The minimum age of a term before its leadership is transferred for balance. */
-    private static final long RETURN_INTERVAL_MILLIS = 10_000;
+    private static final long TRANSFER_INTERVAL_MILLIS = 10_000;
 
     private static final int TOLERATED_DIFFERENCE = 1;
     private static final int MAX_PAIRS = 16;
@@ -81,7 +81,7 @@ public final class Balancer {
             moveToLeaderRegion(inRegion, now, batch);
         }
         if (batch.isEmpty()) {
-            returnLeaders(leading, now, batch);
+            electPreferredLeaders(leading, now, batch);
         }
         if (batch.isEmpty()) {
             balanceLeaders(leading, now, batch);
@@ -119,11 +119,11 @@ public final class Balancer {
             Optional<Member> remoteLeader =
                     partition.elected().map(ElectedLeader::leader).filter(leader -> !workers.inLeaderRegion(leader));
             if ((remoteLeader.isPresent() || !workers.inLeaderRegion(members.getFirst()))
-                    && hasCapacity(batch, maxConcurrentReturns())
+                    && hasCapacity(batch, maxConcurrentTransfers())
                     && partition.move().isEmpty()
-                    && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)) {
+                    && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)) {
                 members.stream()
-                        .filter(member -> contains(inRegion, member) && isClose(partition, member, tracker))
+                        .filter(member -> contains(inRegion, member) && isNearlyCaughtUp(partition, member, tracker))
                         .findFirst()
                         .ifPresent(successor -> {
                             remoteLeader.ifPresent(tracker::avoidNext);
@@ -133,7 +133,7 @@ public final class Balancer {
         }
     }
 
-    private static boolean isClose(PartitionState partition, Member member, PartitionTracker tracker) {
+    private static boolean isNearlyCaughtUp(PartitionState partition, Member member, PartitionTracker tracker) {
         return !tracker.isDamaged(member)
                 && (partition.isLedBy(member)
                         || tracker.leaderReport(partition).stream()
@@ -141,13 +141,13 @@ public final class Balancer {
                                 .anyMatch(peer -> peer.member().equals(member) && peer.close()));
     }
 
-    private int maxConcurrentReturns() {
-        return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_RETURN);
+    private int maxConcurrentTransfers() {
+        return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_TRANSFER);
     }
 
-    private void returnLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
+    private void electPreferredLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
-            if (!hasCapacity(batch, maxConcurrentReturns())) {
+            if (!hasCapacity(batch, maxConcurrentTransfers())) {
                 return;
             }
             Member preferred = partition.configuration().members().getFirst();
@@ -172,7 +172,7 @@ public final class Balancer {
     /** Whether the member is intact and fully caught up, and the term is old enough. */
     private static boolean mayLead(PartitionState partition, Member member, PartitionTracker tracker, Now now) {
         return !tracker.isDamaged(member)
-                && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)
+                && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)
                 && tracker.leaderReport(partition)
                         .filter(report -> report.peers().stream()
                                 .anyMatch(peer -> peer.member().equals(member)

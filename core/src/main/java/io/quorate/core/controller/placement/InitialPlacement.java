@@ -43,10 +43,10 @@ public final class InitialPlacement {
         }
         ClusterSettings settings = state.settings().get();
         int present = workers.healthyWorkers().size();
-        int wanted = expectedWorkers > 0 ? expectedWorkers : settings.replicas();
+        int expected = expectedWorkers > 0 ? expectedWorkers : settings.replicas();
         boolean quiet = now.hasElapsed(lastJoinNanos, JOIN_QUIET_MILLIS);
         int writeQuorum = settings.effectiveWriteQuorum();
-        if (present < writeQuorum || (present < wanted && !quiet)) {
+        if (present < writeQuorum || (present < expected && !quiet)) {
             return;
         }
         if (settings.writeQuorum().isEmpty()) {

@@ -15,7 +15,7 @@ public final class PartitionIndex {
     private static final class WorkerLoad {
         final BitSet partitions = new BitSet();
         int replicas;
-        int primaries;
+        int preferredLeaders;
     }
 
     private final Map<Integer, PartitionState> indexed = new TreeMap<>();
@@ -57,7 +57,7 @@ public final class PartitionIndex {
         for (Member member : goal.members()) {
             load(member.worker()).replicas += delta;
         }
-        load(goal.members().getFirst().worker()).primaries += delta;
+        load(goal.members().getFirst().worker()).preferredLeaders += delta;
     }
 
     /** Returns the configuration that the partition will have after its current move. */
@@ -80,7 +80,7 @@ public final class PartitionIndex {
     }
 
     int preferredLeaders(String worker) {
-        return load(worker).primaries;
+        return load(worker).preferredLeaders;
     }
 
     /** The partitions whose current term is not established. */

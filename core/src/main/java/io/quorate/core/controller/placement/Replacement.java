@@ -138,7 +138,7 @@ public final class Replacement {
         Optional<String> reason = cancelReason(partition, move, partition.learners());
         if (reason.isPresent()) {
             batch.abortMove(partition, reason.get());
-        } else if (stuck(partition, leader, tracker, now)) {
+        } else if (isStuck(partition, leader, tracker, now)) {
             batch.abortMove(partition, "the move is cancelled because the new replica is not catching up");
         } else if (leader.filter(report -> caughtUp(partition, report, tracker)).isPresent()
                 && hasCaughtUpQuorum(move.target(), leader)
@@ -160,8 +160,8 @@ public final class Replacement {
         return switch (move.kind()) {
             case BALANCE ->
                 Optional.of("rebalancing is cancelled because a replica was lost")
-                        .filter(text -> incomplete(partition));
-            case REPAIR -> Optional.of("re-replication is no longer needed").filter(text -> !needed(partition));
+                        .filter(text -> isUnderReplicated(partition));
+            case REPAIR -> Optional.of("re-replication is no longer needed").filter(text -> !isRepairNeeded(partition));
         };
     }
 
@@ -206,7 +206,7 @@ public final class Replacement {
                 .findFirst();
     }
 
-    private static boolean stuck(
+    private static boolean isStuck(
             PartitionState partition, Optional<PartitionReport> leader, PartitionTracker tracker, Now now) {
         long progress = leader.stream()
                 .flatMap(report -> partition.learners().stream().flatMap(learner -> progress(report, learner).stream()))
@@ -220,14 +220,14 @@ public final class Replacement {
     }
 
     /** Whether a repair is still needed. A member that has not reported yet may be the lost one. */
-    private boolean needed(PartitionState partition) {
+    private boolean isRepairNeeded(PartitionState partition) {
         Configuration current = partition.configuration();
         return !rules.matchesSettings(current, settings())
                 || !current.members().stream().allMatch(workers::alive)
                 || current.members().stream().anyMatch(workers::drained);
     }
 
-    private boolean incomplete(PartitionState partition) {
+    private boolean isUnderReplicated(PartitionState partition) {
         List<Member> members = partition.configuration().members();
         return members.size() < replicas() || members.stream().anyMatch(workers::lost);
     }
@@ -260,9 +260,9 @@ public final class Replacement {
         replaceLostAndDrained(members, partition, batch);
         fill(members, partition.partition(), batch);
         addSuccessor(members, partition, batch);
-        int wanted = settings().effectiveWriteQuorum();
+        int targetQuorum = settings().effectiveWriteQuorum();
         int currentQuorum = Math.min(current.writeQuorum(), members.size());
-        return IntStream.of(members.size() >= wanted ? wanted : currentQuorum, currentQuorum)
+        return IntStream.of(members.size() >= targetQuorum ? targetQuorum : currentQuorum, currentQuorum)
                 .mapToObj(quorum -> new Configuration(members, quorum))
                 .filter(next -> !next.equals(current) && workers.canCommit(next))
                 .findFirst();
@@ -289,7 +289,7 @@ public final class Replacement {
 
     private void replaceLostAndDrained(List<Member> members, PartitionState partition, MetadataBatch batch) {
         for (Member member : toRemove(members, partition)) {
-            sameWorker(member)
+            withNewDisk(member)
                     .or(() -> pickWorker(partition.partition(), members, batch, mayReplace(member, members)))
                     .ifPresent(candidate -> members.set(members.indexOf(member), candidate));
         }
@@ -311,7 +311,7 @@ public final class Replacement {
     }
 
     /** Returns the lost workers that are left unreplaced only to keep every write in two regions. */
-    public SortedSet<String> awaitedInTheirRegions() {
+    public SortedSet<String> unreplacedInRegion() {
         SortedSet<String> awaited = new TreeSet<>();
         MetadataBatch none = new MetadataBatch();
         pendingRepairs.stream().forEach(number -> {
@@ -328,7 +328,7 @@ public final class Replacement {
     }
 
     /** Returns the lost member's worker with its new disk, if it is healthy. */
-    private Optional<Member> sameWorker(Member lost) {
+    private Optional<Member> withNewDisk(Member lost) {
         return state.worker(lost.worker())
                 .map(RegisteredWorker::member)
                 .filter(member -> !member.equals(lost) && workers.healthy(member));

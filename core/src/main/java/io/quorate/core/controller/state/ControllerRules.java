@@ -27,8 +27,8 @@ public interface ControllerRules {
         List<RetainedConfiguration> retained = partition.retained();
         if (retained.isEmpty()) {
             Configuration first = partition.configuration();
-            long gone = first.members().stream().filter(lost).count();
-            return count(first, replied) >= Math.max(1, first.writeQuorum() - gone);
+            long lostMembers = first.members().stream().filter(lost).count();
+            return count(first, replied) >= Math.max(1, first.writeQuorum() - lostMembers);
         }
         return replied.contains(retained.getLast().elected().leader())
                 || retained.stream()
@@ -70,8 +70,8 @@ public interface ControllerRules {
     }
 
     /** Returns the lowest feature level of the nodes. A node that has not reported may be running the first release. */
-    default int level(Collection<Software> processes) {
-        return processes.stream().mapToInt(Software::level).min().orElse(FeatureLevel.FIRST);
+    default int level(Collection<Software> nodes) {
+        return nodes.stream().mapToInt(Software::level).min().orElse(FeatureLevel.FIRST);
     }
 
     /** Counts the given members that belong to the configuration. */

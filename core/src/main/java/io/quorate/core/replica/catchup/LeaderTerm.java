@@ -60,16 +60,16 @@ public final class LeaderTerm {
     }
 
     /** Replaces the set of learners; returns the peers that are no longer replicated to. */
-    public List<Progress> updateLearners(List<Member> wanted) {
+    public List<Progress> updateLearners(List<Member> next) {
         List<Progress> removed = new ArrayList<>();
         learners.values().removeIf(progress -> {
-            boolean unwanted = !wanted.contains(progress.member);
-            if (unwanted) {
+            boolean isRemoved = !next.contains(progress.member);
+            if (isRemoved) {
                 removed.add(progress);
             }
-            return unwanted;
+            return isRemoved;
         });
-        for (Member member : wanted) {
+        for (Member member : next) {
             if (!configuration.contains(member) && !learners.containsKey(member)) {
                 Progress progress =
                         new Progress(member, true, replica.log().last().index() + 1);
@@ -98,13 +98,14 @@ public final class LeaderTerm {
     }
 
     /** Returns the progress of a member or learner, or null if it is neither. */
-    @Nullable public Progress find(Member wanted) {
+    @Nullable
+    public Progress find(Member member) {
         for (Progress progress : members) {
-            if (progress.member.equals(wanted)) {
+            if (progress.member.equals(member)) {
                 return progress;
             }
         }
-        return learners.get(wanted);
+        return learners.get(member);
     }
 
     /** How many members, including the leader, have everything up to the index on disk. */

@@ -32,7 +32,7 @@ public final class Retention {
     }
 
     private boolean pin(Progress progress, long after) {
-        long granted = context.startTransfer(progress.wantedBytes);
+        long granted = context.startTransfer(progress.nextPinBytes);
         if (granted > 0) {
             progress.pin = new Pin(after, granted);
         }
@@ -66,7 +66,7 @@ public final class Retention {
         boolean near = replica.log().bytesAfter(progress.match) <= context.settings.retainedBytes();
         if (progress.pin != null && progress.snapshot == null && near) {
             unpin(progress);
-            progress.wantedBytes = 0;
+            progress.nextPinBytes = 0;
         }
     }
 
@@ -105,7 +105,7 @@ public final class Retention {
         if (pin == null || neededAfter(progress, pin) >= replica.log().base().index()) {
             return false;
         }
-        progress.wantedBytes = 2 * pin.bytes();
+        progress.nextPinBytes = 2 * pin.bytes();
         return true;
     }
 

@@ -21,7 +21,7 @@ public final class SnapshotReceiver {
     private final Fencing fencing;
     private @Nullable SnapshotChunk first;
     private long transfer;
-    private int acknowledgeChunk;
+    private int nextSequence;
     private int stagedUpTo;
     private long bytes;
     private boolean lastSeen;
@@ -72,7 +72,7 @@ public final class SnapshotReceiver {
             stage(chunk);
         } else if (first == null || transfer != chunk.transfer()) {
             acknowledgeChunk(chunk.transfer(), RESTART);
-        } else if (chunk.sequence() == acknowledgeChunk) {
+        } else if (chunk.sequence() == nextSequence) {
             stage(chunk);
         } else if (chunk.sequence() <= stagedUpTo) {
             acknowledgeChunk(transfer, stagedUpTo);
@@ -106,7 +106,7 @@ public final class SnapshotReceiver {
     }
 
     private void stage(SnapshotChunk chunk) {
-        acknowledgeChunk = chunk.sequence() + 1;
+        nextSequence = chunk.sequence() + 1;
         lastSeen = chunk.last();
         bytes += chunk.data().length();
         replica.store()
@@ -118,7 +118,7 @@ public final class SnapshotReceiver {
             return;
         }
         stagedUpTo = sequence;
-        if (lastSeen && sequence == acknowledgeChunk - 1) {
+        if (lastSeen && sequence == nextSequence - 1) {
             if (alreadyHas(first)) {
                 abandon(first);
             } else {

@@ -284,10 +284,10 @@ public final class WorkerContext {
      * Reserves memory for a pin. Returns the bytes granted, which are at least an equal share of the budget, or 0 if no
      * share is left.
      */
-    public long startTransfer(long wantedBytes) {
+    public long startTransfer(long requestedBytes) {
         long share = settings.transferBytes() / MAX_TRANSFERS;
         long left = settings.transferBytes() - transferBytes;
-        long granted = left < share ? 0 : Math.min(left, Math.max(share, wantedBytes));
+        long granted = left < share ? 0 : Math.min(left, Math.max(share, requestedBytes));
         transferBytes += granted;
         return granted;
     }

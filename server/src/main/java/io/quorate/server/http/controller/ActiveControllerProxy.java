@@ -26,11 +26,11 @@ final class ActiveControllerProxy {
     private final ControllerService service;
     private final NodeHttpClient upstream;
     private final HttpSettings settings;
-    private final QuorumDiagnosis missing;
+    private final QuorumDiagnosis diagnosis;
 
     ActiveControllerProxy(
             ControllerService service, GroupService group, NodeHttpClient upstream, HttpSettings settings) {
-        this.missing = new QuorumDiagnosis(group, upstream);
+        this.diagnosis = new QuorumDiagnosis(group, upstream);
         this.service = service;
         this.upstream = upstream;
         this.settings = settings;
@@ -42,21 +42,21 @@ final class ActiveControllerProxy {
     }
 
     /** Like {@link #activeOnly}, for a streaming response. */
-    void activeStream(Exchange exchange, StreamProxy relay, Consumer<Exchange> local) {
-        Consumer<Failure> rejecting = failure -> reject(exchange, failure);
+    void activeStream(Exchange exchange, StreamProxy streams, Consumer<Exchange> local) {
+        Consumer<Failure> onFailure = failure -> reject(exchange, failure);
         activeOr(
                 exchange,
                 local,
-                address -> relay.forward(
+                address -> streams.forward(
                         exchange,
                         request(exchange, address, Bytes.EMPTY),
-                        exchange.guarded(response -> handleResponse(exchange, address, response, rejecting))),
-                rejecting);
+                        exchange.guarded(response -> handleResponse(exchange, address, response, onFailure))),
+                onFailure);
     }
 
     private void reject(Exchange exchange, Failure failure) {
         if (failure.problem() == Problem.NOT_READY) {
-            missing.explain(exchange.guarded(why -> reject(exchange, failure, why.orElse(failure.detail()))));
+            diagnosis.explain(exchange.guarded(why -> reject(exchange, failure, why.orElse(failure.detail()))));
         } else {
             reject(exchange, failure, failure.detail());
         }
@@ -78,7 +78,7 @@ final class ActiveControllerProxy {
     }
 
     private void activeOr(
-            Exchange exchange, Consumer<Exchange> local, Consumer<String> pass, Consumer<Failure> onFailure) {
+            Exchange exchange, Consumer<Exchange> local, Consumer<String> forwarder, Consumer<Failure> onFailure) {
         ControllerStatus status = service.status();
         Optional<String> active = status.activeController();
         if (status.active()) {
@@ -88,7 +88,7 @@ final class ActiveControllerProxy {
         } else if (exchange.header(NodeHttpClient.FORWARDED) != null) {
             onFailure.accept(new Failure(Problem.MISDIRECTED, notActive(active), Problems.NOT_APPLIED, active));
         } else {
-            pass.accept(active.get());
+            forwarder.accept(active.get());
         }
     }
 
@@ -116,7 +116,7 @@ final class ActiveControllerProxy {
     private static void handleResponse(
             Exchange exchange, String active, NodeHttpClient.Result response, Consumer<Failure> onFailure) {
         switch (response) {
-            case NodeHttpClient.Result.Response answered -> ProxyResponse.send(exchange, answered);
+            case NodeHttpClient.Result.Response received -> ProxyResponse.send(exchange, received);
             case NodeHttpClient.Result.NotSent(String detail) ->
                 onFailure.accept(new Failure(
                         Problem.NOT_READY, unreachable(active, detail), Problems.NOT_APPLIED, Optional.of(active)));

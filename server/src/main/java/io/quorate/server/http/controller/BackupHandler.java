@@ -61,10 +61,10 @@ final class BackupHandler {
                         && request.mark().isEmpty());
                 service.restoreUsers(request.target(), respondWithStatus(exchange));
             } else {
-                RestorePoint.Location place = new RestorePoint.Location(
+                RestorePoint.Location location = new RestorePoint.Location(
                         request.page().orElseThrow(RESTORE::invalid),
                         request.mark().filter(mark -> mark >= 0).orElseThrow(RESTORE::invalid));
-                service.restore(request.target(), place, respondWithStatus(exchange));
+                service.restore(request.target(), location, respondWithStatus(exchange));
             }
         });
     }

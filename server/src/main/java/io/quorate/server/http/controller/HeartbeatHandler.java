@@ -88,7 +88,7 @@ final class HeartbeatHandler {
 
     private static void respond(Exchange exchange, HeartbeatResponse response) {
         switch (response) {
-            case HeartbeatResponse.Accepted received -> exchange.json(200, HeartbeatJson.write(received));
+            case HeartbeatResponse.Accepted accepted -> exchange.json(200, HeartbeatJson.write(accepted));
             case HeartbeatResponse.NotActive notActive ->
                 reject(
                         exchange,

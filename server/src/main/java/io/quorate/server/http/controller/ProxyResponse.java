@@ -25,13 +25,13 @@ final class ProxyResponse {
         }
     }
 
-    static void send(Exchange exchange, NodeHttpClient.Result.Response answered) {
-        copyHeaders(exchange, answered.headers());
-        String type = answered.headers().get(HttpHeaders.CONTENT_TYPE);
+    static void send(Exchange exchange, NodeHttpClient.Result.Response response) {
+        copyHeaders(exchange, response.headers());
+        String type = response.headers().get(HttpHeaders.CONTENT_TYPE);
         if (type == null) {
-            exchange.empty(answered.status());
+            exchange.empty(response.status());
         } else {
-            exchange.end(answered.status(), type, answered.body());
+            exchange.end(response.status(), type, response.body());
         }
     }
 }

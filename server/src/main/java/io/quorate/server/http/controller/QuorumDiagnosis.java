@@ -69,10 +69,11 @@ final class QuorumDiagnosis {
                         PROBE_MILLIS),
                 response::complete);
         return response.future()
-                .map(got -> fault(member, got).map(why -> member.id() + " at " + member.address() + " (" + why + ")"));
+                .map(result ->
+                        failure(member, result).map(why -> member.id() + " at " + member.address() + " (" + why + ")"));
     }
 
-    private static Optional<String> fault(Controller member, NodeHttpClient.Result response) {
+    private static Optional<String> failure(Controller member, NodeHttpClient.Result response) {
         return switch (response) {
             case NodeHttpClient.Result.NotSent(String detail) -> Optional.of(detail);
             case NodeHttpClient.Result.Lost(String detail) -> Optional.of(detail);

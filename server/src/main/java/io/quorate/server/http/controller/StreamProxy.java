@@ -40,14 +40,14 @@ public final class StreamProxy {
 
     private final Vertx vertx;
     private final Context context;
-    private final Dialer dialling;
+    private final Dialer dialer;
     private final HttpClient client;
     private final Set<Stream> streams = new LinkedHashSet<>();
     private boolean closed;
 
-    StreamProxy(Vertx vertx, Context context, Dialer dialling, long connectTimeoutMillis) {
+    StreamProxy(Vertx vertx, Context context, Dialer dialer, long connectTimeoutMillis) {
         this.vertx = vertx;
-        this.dialling = dialling;
+        this.dialer = dialer;
         this.context = context;
         this.client = vertx.httpClientBuilder()
                 .with(new HttpClientOptions()
@@ -113,7 +113,7 @@ public final class StreamProxy {
 
         void start(HttpAddress address) {
             streams.add(this);
-            dialling.request(client, request.address(), NodeHttpClient.options(request, address))
+            dialer.request(client, request.address(), NodeHttpClient.options(request, address))
                     .onComplete(connected -> {
                         if (connected.failed()) {
                             fallBack(new NodeHttpClient.Result.NotSent(NodeHttpClient.reason(connected.cause())));

@@ -90,8 +90,8 @@ final class UiKeysHandler {
 
         private void add(WorkerView worker, NodeHttpClient.Result response) {
             Optional<KeyPage> page =
-                    response instanceof NodeHttpClient.Result.Response answered && answered.status() == 200
-                            ? page(answered.body())
+                    response instanceof NodeHttpClient.Result.Response received && received.status() == 200
+                            ? page(received.body())
                             : Optional.empty();
             page.ifPresentOrElse(this::add, () -> unreachable.add(worker.worker()));
             outstanding--;

@@ -16,7 +16,7 @@ import java.time.Duration;
 final class UiLoginHandler {
     private static final JsonBody<AdminApi.Login> LOGIN =
             new JsonBody<>(AdminApi.Login.class, JsonBody.SMALL, "{\"name\": \"…\", \"password\": \"…\"}");
-    private static final Duration LIFETIME = Duration.ofHours(12);
+    private static final Duration SESSION_TTL = Duration.ofHours(12);
     private static final String COOKIE =
             Exchange.SESSION_COOKIE + "=%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=%d%s";
 
@@ -50,13 +50,14 @@ final class UiLoginHandler {
     }
 
     private void startSession(Exchange exchange, String user) {
-        NewToken made = service.newToken();
+        NewToken created = service.newToken();
         long nowMillis = System.currentTimeMillis();
-        Token token = new Token(user, made.hash(), nowMillis + LIFETIME.toMillis());
-        service.access(rules -> rules.withWebSession(made.id(), token, nowMillis), JsonBody.onSuccess(exchange, () -> {
-            cookie(exchange, made.secret(), LIFETIME.toSeconds());
-            exchange.json(200, json -> json.writeStringProperty("user", user));
-        }));
+        Token token = new Token(user, created.hash(), nowMillis + SESSION_TTL.toMillis());
+        service.access(
+                rules -> rules.withWebSession(created.id(), token, nowMillis), JsonBody.onSuccess(exchange, () -> {
+                    cookie(exchange, created.secret(), SESSION_TTL.toSeconds());
+                    exchange.json(200, json -> json.writeStringProperty("user", user));
+                }));
     }
 
     void signOut(Exchange exchange) {

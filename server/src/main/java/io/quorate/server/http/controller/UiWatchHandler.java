@@ -23,20 +23,21 @@ final class UiWatchHandler {
 
     private final ControllerService service;
     private final ActiveControllerProxy active;
-    private final StreamProxy relay;
+    private final StreamProxy streams;
     private final HttpSettings settings;
     private int rotation;
 
-    UiWatchHandler(ControllerService service, ActiveControllerProxy active, StreamProxy relay, HttpSettings settings) {
+    UiWatchHandler(
+            ControllerService service, ActiveControllerProxy active, StreamProxy streams, HttpSettings settings) {
         this.service = service;
         this.active = active;
-        this.relay = relay;
+        this.streams = streams;
         this.settings = settings;
     }
 
     void handle(Exchange exchange) {
-        relay.admit();
-        active.activeStream(exchange, relay, this::forwardToWorker);
+        streams.admit();
+        active.activeStream(exchange, streams, this::forwardToWorker);
     }
 
     private void forwardToWorker(Exchange exchange) {
@@ -47,7 +48,7 @@ final class UiWatchHandler {
                         exchange,
                         workers,
                         worker -> request(exchange, worker),
-                        (request, callback) -> relay.forward(exchange, request, callback))
+                        (request, callback) -> streams.forward(exchange, request, callback))
                 .forward();
     }
 

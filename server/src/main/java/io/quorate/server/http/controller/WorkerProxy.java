@@ -43,7 +43,7 @@ final class WorkerProxy {
         exchange.with(WORKER_HEADER, worker.worker());
         sender.accept(request.apply(worker), exchange.guarded(response -> {
             switch (response) {
-                case NodeHttpClient.Result.Response answered -> ProxyResponse.send(exchange, answered);
+                case NodeHttpClient.Result.Response received -> ProxyResponse.send(exchange, received);
                 case NodeHttpClient.Result.Lost(String detail) ->
                     exchange.reject(
                             ProblemException.of(

@@ -67,10 +67,10 @@ final class BackupCoordinator implements BackupService {
         restore = committed
                 .restore()
                 .filter(last -> !last.isFinished())
-                .map(wanted -> restore.filter(running -> running.restore().equals(wanted))
-                        .orElseGet(() -> new RestoreScheduler(wanted, state, loop.now())));
+                .map(pending -> restore.filter(running -> running.restore().equals(pending))
+                        .orElseGet(() -> new RestoreScheduler(pending, state, loop.now())));
         backup.ifPresent(running -> {
-            running.rounds.nextRound(loop.core().map(), loop.now()).forEach(this::send);
+            running.scheduler.nextRound(loop.core().map(), loop.now()).forEach(this::send);
             vertx.setTimer(REPLY_WAIT_MILLIS, _ -> backup.ifPresent(RunningBackup::write));
         });
         if (committed.plan().isPresent() || committed.equals(BackupState.NONE)) {
@@ -80,7 +80,7 @@ final class BackupCoordinator implements BackupService {
                     .filter(worker -> !stopped.contains(worker))
                     .forEach(worker -> send(worker, new BackupMessage.Stopped()));
         }
-        restore.ifPresent(running -> running.nextRound().forEach((member, wanted) -> send(member.worker(), wanted)));
+        restore.ifPresent(running -> running.nextRound().forEach((member, request) -> send(member.worker(), request)));
         advanceRestore();
     }
 
@@ -100,9 +100,9 @@ final class BackupCoordinator implements BackupService {
     void received(String worker, BackupMessage message) {
         switch (message) {
             case BackupMessage.CommitPositions ends ->
-                backup.ifPresent(running -> running.rounds.received(ends, loop.now()));
+                backup.ifPresent(running -> running.scheduler.received(ends, loop.now()));
             case BackupMessage.Stored stored ->
-                backup.ifPresent(running -> running.rounds.received(worker, stored, loop.now()));
+                backup.ifPresent(running -> running.scheduler.received(worker, stored, loop.now()));
             case BackupMessage.Stopped _ -> stopped.add(worker);
             case BackupMessage.RestoreProgress progress -> {
                 restore.ifPresent(running -> running.received(worker, progress, loop.now()));
@@ -128,14 +128,14 @@ final class BackupCoordinator implements BackupService {
     }
 
     /** Runs blocking work on a target, provided that the cluster has partitions and the required feature level. */
-    private <T> void atTarget(
+    private <T> void runOnTarget(
             String target, Function<Archive, T> work, Consumer<T> then, Consumer<Optional<String>> onRejected) {
         if (state.partitions().isEmpty()) {
             onRejected.accept(Optional.of("The cluster has no partitions yet. Start its workers."));
         } else if (state.level() < BackupState.LEVEL) {
             onRejected.accept(loop.core().levelProblem(BackupState.LEVEL));
         } else {
-            RunningBackup.atTarget(loop, () -> work.apply(Archive.at(target, secrets)), then, onRejected);
+            RunningBackup.runOnTarget(loop, () -> work.apply(Archive.at(target, secrets)), then, onRejected);
         }
     }
 
@@ -143,7 +143,7 @@ final class BackupCoordinator implements BackupService {
     public void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> callback) {
         List<Long> tokens = state.backup().tokens();
         Optional<Archive.Label> label = state.cluster().map(cluster -> new Archive.Label(cluster, 0, state.access()));
-        atTarget(
+        runOnTarget(
                 target,
                 archive -> {
                     archive.claim(label.orElseThrow());
@@ -165,18 +165,18 @@ final class BackupCoordinator implements BackupService {
     }
 
     @Override
-    public void restore(String target, RestorePoint.Location place, Consumer<Optional<String>> callback) {
-        atTarget(
+    public void restore(String target, RestorePoint.Location location, Consumer<Optional<String>> callback) {
+        runOnTarget(
                 target,
-                archive -> archive.restorePoint(place),
-                mark -> restore(target, place, mark, callback),
+                archive -> archive.restorePoint(location),
+                point -> restore(target, location, point, callback),
                 callback);
     }
 
     private void restore(
-            String target, RestorePoint.Location place, RestorePoint mark, Consumer<Optional<String>> callback) {
+            String target, RestorePoint.Location location, RestorePoint point, Consumer<Optional<String>> callback) {
         Optional<Restore> before = state.backup().restore();
-        int partitions = mark.ends().size();
+        int partitions = point.ends().size();
         if (partitions != state.partitions().size()) {
             callback.accept(Optional.of("The backup has " + partitions + " partitions, but this cluster has "
                     + state.partitions().size() + ". Create the new cluster with PARTITIONS=" + partitions + "."));
@@ -192,8 +192,8 @@ final class BackupCoordinator implements BackupService {
                     state.backup()
                             .withRestore(Restore.of(
                                     target,
-                                    place,
-                                    mark,
+                                    location,
+                                    point,
                                     term,
                                     before,
                                     loop.now().wallMillis())),
@@ -203,7 +203,7 @@ final class BackupCoordinator implements BackupService {
 
     @Override
     public void restoreUsers(String target, Consumer<Optional<String>> callback) {
-        atTarget(
+        runOnTarget(
                 target,
                 Archive::label,
                 label -> controller.access(rules -> rules.withUsersOf(label.access()), callback),
@@ -218,9 +218,10 @@ final class BackupCoordinator implements BackupService {
     @Override
     public Status status() {
         Now now = loop.now();
-        Optional<BackupScheduler> rounds = backup.map(running -> running.rounds);
-        Optional<RestorePoint> newest = rounds.flatMap(BackupScheduler::newest);
-        long sinceMillis = rounds.flatMap(BackupScheduler::current)
+        Optional<BackupScheduler> scheduler = backup.map(running -> running.scheduler);
+        Optional<RestorePoint> newest = scheduler.flatMap(BackupScheduler::newest);
+        long sinceMillis = scheduler
+                .flatMap(BackupScheduler::current)
                 .map(RestorePoint::startedMillis)
                 .or(() -> state.backup().plan().map(BackupPlan::startedMillis))
                 .orElse(now.wallMillis());
@@ -228,8 +229,8 @@ final class BackupCoordinator implements BackupService {
                 state.backup(),
                 newest,
                 Math.abs(now.wallMillis() - sinceMillis),
-                rounds.map(running -> running.fullBackupsDue(now)).orElse(0),
-                rounds.map(BackupScheduler::spooledBytes).orElse(0L),
+                scheduler.map(running -> running.fullBackupsDue(now)).orElse(0),
+                scheduler.map(BackupScheduler::spooledBytes).orElse(0L),
                 restore.map(RestoreScheduler::replicasLeft).orElse(0),
                 restore.map(running -> running.problems(now))
                         .or(() -> backup.map(RunningBackup::problems))

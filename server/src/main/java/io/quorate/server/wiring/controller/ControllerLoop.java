@@ -166,8 +166,8 @@ final class ControllerLoop {
                 Bytes map = MessageCodecV1.encode(new Message.MapChanged(send.map()));
                 send.workers().forEach(worker -> send(worker, map));
             }
-            case ControllerEffect.RequestHeartbeats call ->
-                call.workers().forEach(worker -> send(worker, controllers.get()));
+            case ControllerEffect.RequestHeartbeats request ->
+                request.workers().forEach(worker -> send(worker, controllers.get()));
             case ControllerEffect.HeartbeatReply response -> {
                 Consumer<HeartbeatResponse> waiting = heartbeats.remove(response.requestId());
                 if (waiting != null) {
@@ -181,8 +181,8 @@ final class ControllerLoop {
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);
-            case ControllerEffect.SettingsConflict contradiction -> onFatalError.accept(contradiction.line());
-            case ControllerEffect.Log note -> log(note);
+            case ControllerEffect.SettingsConflict conflict -> onFatalError.accept(conflict.line());
+            case ControllerEffect.Log entry -> log(entry);
         }
     }
 
@@ -222,10 +222,10 @@ final class ControllerLoop {
         }
     }
 
-    private static void log(ControllerEffect.Log note) {
-        switch (note.severity()) {
-            case INFO -> LOG.info("{}", note.line());
-            case WARNING -> LOG.warn("{}", note.line());
+    private static void log(ControllerEffect.Log entry) {
+        switch (entry.severity()) {
+            case INFO -> LOG.info("{}", entry.line());
+            case WARNING -> LOG.warn("{}", entry.line());
         }
     }
 

@@ -140,9 +140,9 @@ public final class ControllerNode {
                     new Subject(Subject.Kind.CONTROLLER, options.id()),
                     directory.internal(DataDirectory.TLS_REQUIRED),
                     false);
-        } catch (StartupException refused) {
+        } catch (StartupException failed) {
             closeDirectory();
-            throw refused;
+            throw failed;
         }
     }
 
@@ -324,10 +324,10 @@ public final class ControllerNode {
         public void received(PeerIdentity from, boolean isReply, Bytes payload) {
             try {
                 Message message = MessageCodecV1.decode(payload);
-                if (message instanceof Message.DirectiveReplies responses) {
-                    loop.input(new ControllerInput.RepliesArrived(from.id(), responses.replies()));
-                } else if (message instanceof Message.IdleHeartbeat resting && service != null) {
-                    service.idleHeartbeat(from, resting);
+                if (message instanceof Message.DirectiveReplies replies) {
+                    loop.input(new ControllerInput.RepliesArrived(from.id(), replies.replies()));
+                } else if (message instanceof Message.IdleHeartbeat idle && service != null) {
+                    service.idleHeartbeat(from, idle);
                 } else if (message instanceof Message.Backup backup && backups != null) {
                     backups.received(from.id(), backup.content());
                 }

@@ -186,7 +186,7 @@ final class GroupMembership implements GroupService {
             } else if (problem.isPresent()) {
                 callback.accept(rejected(problem.get()));
             } else if (id.equals(self().id())) {
-                offLoop(
+                runBlocking(
                         open -> {
                             open.stepDown();
                             return retryLater("Controller " + id
@@ -206,7 +206,7 @@ final class GroupMembership implements GroupService {
 
     private void change(List<ControllerPeer> after, Consumer<Optional<Failure>> callback) {
         List<ControllerPeer> before = peers();
-        offLoop(
+        runBlocking(
                 open -> {
                     if (!open.change(before, after)) {
                         return Optional.of(new Failure(
@@ -225,7 +225,7 @@ final class GroupMembership implements GroupService {
     }
 
     /** Runs one blocking operation at a time, on its own thread. */
-    private void offLoop(Function<RatisMetadataLog, Optional<Failure>> step, Consumer<Optional<Failure>> callback) {
+    private void runBlocking(Function<RatisMetadataLog, Optional<Failure>> step, Consumer<Optional<Failure>> callback) {
         if (changing) {
             callback.accept(retryLater("A membership change is in progress."));
             return;

@@ -41,12 +41,12 @@ public record GroupRecovery(
             throw new StartupException(dataDir + " is not a controller's data directory. Specify its DATA_DIR.");
         }
         try (DataDirectory directory = DataDirectory.open(dataDir)) {
-            MetadataRelay read = new MetadataRelay(_ -> {}, _ -> Optional.empty());
-            ControllerRecovery survivor = ControllerRecovery.read(directory.internal(DataDirectory.METADATA), read);
-            List<String> lost = lost(survivor, read.state());
+            MetadataRelay relay = new MetadataRelay(_ -> {}, _ -> Optional.empty());
+            ControllerRecovery survivor = ControllerRecovery.read(directory.internal(DataDirectory.METADATA), relay);
+            List<String> lost = lost(survivor, relay.state());
             Optional<String> aside = Optional.empty();
             if (confirmed) {
-                aside = Optional.of(survivor.forceNewGroup(read.snapshot(), System.currentTimeMillis())
+                aside = Optional.of(survivor.forceNewGroup(relay.snapshot(), System.currentTimeMillis())
                         .toString());
                 try (AuditLog audit = new AuditLog(directory.internal(DataDirectory.AUDIT), AuditLog.Scope.ON)) {
                     audit.log(
@@ -61,10 +61,10 @@ public record GroupRecovery(
                     lost,
                     survivor.epoch(),
                     survivor.index(),
-                    List.copyOf(read.state().workers().keySet()),
+                    List.copyOf(relay.state().workers().keySet()),
                     aside);
-        } catch (MetadataLogException refused) {
-            throw new StartupException(String.valueOf(refused.getMessage()), refused);
+        } catch (MetadataLogException rejected) {
+            throw new StartupException(String.valueOf(rejected.getMessage()), rejected);
         } catch (IOException | MalformedException failed) {
             throw new StartupException(
                     "Cannot recover the controller in " + dataDir + " (" + failed
@@ -85,7 +85,7 @@ public record GroupRecovery(
             throw new StartupException("Controller " + survivor.id() + " is already a single-member group. Start it.");
         }
         for (ControllerPeer other : others) {
-            if (listens(other)) {
+            if (isListening(other)) {
                 throw new StartupException("Controller " + other.id() + " is still running at " + other.address()
                         + ". If a majority remains, use 'quorate controller replace'; otherwise stop all"
                         + " controllers first.");
@@ -94,11 +94,11 @@ public record GroupRecovery(
         return others.stream().map(ControllerPeer::id).sorted().toList();
     }
 
-    private static boolean listens(ControllerPeer peer) {
+    private static boolean isListening(ControllerPeer peer) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(peer.host(), peer.port()), CONNECT_MILLIS);
             return true;
-        } catch (IOException gone) {
+        } catch (IOException unreachable) {
             return false;
         }
     }

@@ -21,11 +21,11 @@ public final class IdleHeartbeats {
     }
 
     /** A full heartbeat and the feature level in its response. */
-    private record Exchange(Heartbeat heartbeat, int level) {}
+    private record LastHeartbeat(Heartbeat heartbeat, int level) {}
 
     private final Listener listener;
     private final BiConsumer<String, Message> link;
-    private final Map<String, Exchange> last = new HashMap<>();
+    private final Map<String, LastHeartbeat> last = new HashMap<>();
 
     /**
      * @param link sends a message to a worker
@@ -39,8 +39,8 @@ public final class IdleHeartbeats {
      * Records a full heartbeat and its response. If the worker is quiescing, tells it that compact heartbeats suffice.
      */
     public void record(Heartbeat heartbeat, HeartbeatResponse response) {
-        if (response instanceof HeartbeatResponse.Accepted received) {
-            last.put(heartbeat.worker(), new Exchange(heartbeat, received.level()));
+        if (response instanceof HeartbeatResponse.Accepted accepted) {
+            last.put(heartbeat.worker(), new LastHeartbeat(heartbeat, accepted.level()));
             if (heartbeat.quietMillis() > 0) {
                 link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
             }
@@ -53,7 +53,7 @@ public final class IdleHeartbeats {
      * Expands a compact heartbeat from the cache and handles it. The reply tells the worker whether to send a full one.
      */
     public void received(PeerIdentity worker, Message.IdleHeartbeat idle) {
-        Exchange before = last.get(worker.id());
+        LastHeartbeat before = last.get(worker.id());
         if (before == null
                 || !before.heartbeat().disk().equals(worker.diskUuid())
                 || before.heartbeat().incarnation() != worker.incarnation()) {
@@ -68,11 +68,11 @@ public final class IdleHeartbeats {
     }
 
     private static boolean hasNoUpdates(HeartbeatResponse response, int knownLevel) {
-        return response instanceof HeartbeatResponse.Accepted received
-                && !received.fullReportWanted()
-                && received.level() == knownLevel
-                && received.map().isEmpty()
-                && received.access().isEmpty();
+        return response instanceof HeartbeatResponse.Accepted accepted
+                && !accepted.fullReportWanted()
+                && accepted.level() == knownLevel
+                && accepted.map().isEmpty()
+                && accepted.access().isEmpty();
     }
 
     private static Heartbeat expand(Heartbeat before, Message.IdleHeartbeat idle) {

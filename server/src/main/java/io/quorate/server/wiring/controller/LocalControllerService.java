@@ -105,8 +105,8 @@ final class LocalControllerService implements ControllerService {
     }
 
     @Override
-    public ChangePlan plan(ChangePlan.Change question) {
-        return loop.core().plan(question, loop.now()).orElseThrow();
+    public ChangePlan plan(ChangePlan.Change change) {
+        return loop.core().plan(change, loop.now()).orElseThrow();
     }
 
     @Override

@@ -29,7 +29,7 @@ final class RunningBackup {
     private static final long FLUSH_MILLIS = 1_000;
 
     final BackupPlan plan;
-    final BackupScheduler rounds;
+    final BackupScheduler scheduler;
     private final ControllerLoop loop;
     private final BackupSecrets secrets;
     private final long token;
@@ -47,7 +47,7 @@ final class RunningBackup {
         this.plan = plan;
         this.loop = loop;
         this.secrets = secrets;
-        this.rounds = new BackupScheduler(plan, token, loop.core().map().partitions());
+        this.scheduler = new BackupScheduler(plan, token, loop.core().map().partitions());
         write();
     }
 
@@ -66,19 +66,19 @@ final class RunningBackup {
         CatalogWriter open = writer;
         if (open == null) {
             List<Long> tokens = state.backup().tokens();
-            atTarget(
+            runOnTarget(
                     loop,
                     () -> new CatalogWriter(Archive.at(plan.target(), secrets).continuing(tokens), label),
                     this::opened,
                     this::writeFinished);
             return;
         }
-        CatalogPage more = rounds.unwritten();
-        atTarget(
+        CatalogPage page = scheduler.unwritten();
+        runOnTarget(
                 loop,
                 () -> {
-                    open.add(more, label);
-                    return more;
+                    open.add(page, label);
+                    return page;
                 },
                 this::written,
                 this::writeFinished);
@@ -86,7 +86,7 @@ final class RunningBackup {
 
     /** Writes deferred restore points, and calls back on the event loop. */
     void flush(Runnable callback) {
-        if (rounds.flush()) {
+        if (scheduler.flush()) {
             var _ = writeEnded
                     .copy()
                     .completeOnTimeout(true, FLUSH_MILLIS, TimeUnit.MILLISECONDS)
@@ -98,7 +98,7 @@ final class RunningBackup {
     }
 
     /** Runs blocking work on its own thread, and delivers the result or the error on the event loop. */
-    static <T> void atTarget(
+    static <T> void runOnTarget(
             ControllerLoop loop, Supplier<T> work, Consumer<T> callback, Consumer<Optional<String>> onFailure) {
         Thread.ofVirtual().name("backup").start(() -> {
             try {
@@ -112,18 +112,18 @@ final class RunningBackup {
 
     private void opened(CatalogWriter opened) {
         writer = opened;
-        rounds.opened(opened.coverage(), opened.restorable());
+        scheduler.opened(opened.coverage(), opened.restorable());
         writeFinished(Optional.empty());
     }
 
     private void written(CatalogPage added) {
-        rounds.written(added, loop.now());
+        scheduler.written(added, loop.now());
         writeFinished(Optional.empty());
     }
 
     private void writeFinished(Optional<String> failure) {
         if (failure.isPresent()) {
-            rounds.notWritten();
+            scheduler.notWritten();
         }
         reportProblem(failure);
         busy = false;
@@ -141,6 +141,6 @@ final class RunningBackup {
 
     /** If the controller cannot write, the workers' problems are a consequence and are omitted. */
     List<String> problems() {
-        return problem.map(line -> List.of("the controller: " + line)).orElseGet(rounds::problems);
+        return problem.map(line -> List.of("the controller: " + line)).orElseGet(scheduler::problems);
     }
 }
