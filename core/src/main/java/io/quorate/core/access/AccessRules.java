@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -98,25 +99,25 @@ public record AccessRules(
     }
 
     public AccessRules with(Security other) {
-        return rules(other, roles, users, tokens);
+        return new AccessRules(version, other, roles, users, tokens);
     }
 
     /** Returns these rules without users and tokens, for nodes that must not receive credentials. */
     public AccessRules withoutSecrets() {
-        return rules(security, roles, new TreeMap<>(), new TreeMap<>());
+        return new AccessRules(version, security, roles, new TreeMap<>(), new TreeMap<>());
     }
 
     /** Adds or replaces a role. */
     public AccessRules withRole(String name, List<Grant> grants) {
         SortedMap<String, List<Grant>> updated = new TreeMap<>(roles);
         updated.put(name, List.copyOf(grants));
-        return rules(security, updated, users, tokens);
+        return new AccessRules(version, security, updated, users, tokens);
     }
 
     public AccessRules withoutRole(String name) {
         SortedMap<String, List<Grant>> updated = new TreeMap<>(roles);
         updated.remove(name);
-        return rules(security, updated, users, tokens);
+        return new AccessRules(version, security, updated, users, tokens);
     }
 
     /** Adds or replaces a user. A password change ends the user's web UI sessions. */
@@ -127,7 +128,7 @@ public record AccessRules(
         if (before != null && !before.password().equals(user.password())) {
             remaining.keySet().removeAll(webSessionsOf(name));
         }
-        return rules(security, roles, updated, remaining);
+        return new AccessRules(version, security, roles, updated, remaining);
     }
 
     /**
@@ -139,7 +140,7 @@ public record AccessRules(
         allRoles.putAll(roles);
         SortedMap<String, User> allUsers = new TreeMap<>(other.users);
         allUsers.putAll(users);
-        return rules(security, allRoles, allUsers, tokens);
+        return new AccessRules(version, security, allRoles, allUsers, tokens);
     }
 
     /** Removes a user and the user's tokens. */
@@ -148,7 +149,7 @@ public record AccessRules(
         updated.remove(name);
         SortedMap<String, Token> remaining = new TreeMap<>(tokens);
         remaining.values().removeIf(token -> token.user().equals(name));
-        return rules(security, roles, updated, remaining);
+        return new AccessRules(version, security, roles, updated, remaining);
     }
 
     /** Adds a token and removes expired ones. */
@@ -156,7 +157,7 @@ public record AccessRules(
         SortedMap<String, Token> updated = new TreeMap<>(tokens);
         updated.values().removeIf(each -> each.endsMillis() <= nowMillis);
         updated.put(id, token);
-        return rules(security, roles, users, updated);
+        return new AccessRules(version, security, roles, users, updated);
     }
 
     public AccessRules withWebSession(String id, Token token, long nowMillis) {
@@ -169,11 +170,8 @@ public record AccessRules(
     }
 
     public AccessRules withoutWebSession(String hash) {
-        SortedMap<String, Token> updated = new TreeMap<>(tokens);
-        updated.entrySet()
-                .removeIf(each -> each.getKey().startsWith(WEB_SESSION_PREFIX)
-                        && each.getValue().hash().equals(hash));
-        return rules(security, roles, users, updated);
+        return withoutTokens(
+                (id, token) -> id.startsWith(WEB_SESSION_PREFIX) && token.hash().equals(hash));
     }
 
     /** Returns the token IDs of the user's web UI sessions, in order of expiry. */
@@ -187,17 +185,13 @@ public record AccessRules(
     }
 
     public AccessRules withoutToken(String id) {
-        SortedMap<String, Token> updated = new TreeMap<>(tokens);
-        updated.remove(id);
-        return rules(security, roles, users, updated);
+        return withoutTokens((each, _) -> each.equals(id));
     }
 
-    private AccessRules rules(
-            Security otherSecurity,
-            SortedMap<String, List<Grant>> otherRoles,
-            SortedMap<String, User> otherUsers,
-            SortedMap<String, Token> otherTokens) {
-        return new AccessRules(version, otherSecurity, otherRoles, otherUsers, otherTokens);
+    private AccessRules withoutTokens(BiPredicate<String, Token> selected) {
+        SortedMap<String, Token> updated = new TreeMap<>(tokens);
+        updated.entrySet().removeIf(each -> selected.test(each.getKey(), each.getValue()));
+        return new AccessRules(version, security, roles, users, updated);
     }
 
     /** Returns these rules with the version that follows that of the given rules. */

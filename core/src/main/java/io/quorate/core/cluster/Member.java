@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import java.util.Comparator;
 import java.util.UUID;
 
 /**
@@ -8,4 +9,12 @@ import java.util.UUID;
  * @param worker the worker's ID
  * @param disk the UUID stored in its data directory
  */
-public record Member(String worker, UUID disk) {}
+public record Member(String worker, UUID disk) implements Comparable<Member> {
+    private static final Comparator<Member> ORDER =
+            Comparator.comparing(Member::worker).thenComparing(Member::disk);
+
+    @Override
+    public int compareTo(Member other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -4,7 +4,6 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
-import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.ControllerEffect.HeartbeatReply;
 import io.quorate.core.controller.ControllerEffect.Log;
 import io.quorate.core.controller.ControllerEffect.Log.Severity;
@@ -41,7 +40,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -351,21 +349,15 @@ final class ActiveController {
             partitions.markAllDirty();
         }
         if (!changes.workers().isEmpty()) {
-            effects.accept(new ControllerEffect.Connect(addresses()));
+            effects.accept(new ControllerEffect.Connect(state.addresses()));
             registrations.applied((requestId, heartbeat) -> acceptHeartbeat(requestId, heartbeat, now, effects));
         }
         if (changes.accessChanged()) {
             effects.accept(new ControllerEffect.RequestHeartbeats(
-                    addresses().sequencedKeySet().stream().toList()));
+                    List.copyOf(state.workers().keySet())));
         }
         balanceNeeded |= !changes.isEmpty();
         tookEffect |= !changes.isEmpty() || changes.watermarksChanged();
-    }
-
-    SortedMap<String, WorkerAddress> addresses() {
-        SortedMap<String, WorkerAddress> addresses = new TreeMap<>();
-        state.workers().forEach((id, worker) -> addresses.put(id, worker.address()));
-        return addresses;
     }
 
     void proposalCompleted(long proposal, ProposalOutcome outcome, Now now, Consumer<ControllerEffect> effects) {

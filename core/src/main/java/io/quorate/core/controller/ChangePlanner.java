@@ -14,20 +14,18 @@ import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
-import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ChangePlan.Change;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Predicts the result of a change by applying it to a copy of the state and running the real placement rules. */
 final class ChangePlanner {
     private final ClusterState hypothetical = new ClusterState();
-    private final PartitionIndex index = new PartitionIndex();
+    private final PartitionIndex index;
     private final Change change;
     private final PartitionReconciler partitions;
     private final Drains drains;
@@ -36,7 +34,7 @@ final class ChangePlanner {
 
     ChangePlanner(ClusterState state, ActiveController active, Change change, Now now) {
         hypothetical.replaceWith(state);
-        index.rebuild(hypothetical);
+        this.index = new PartitionIndex(hypothetical);
         this.change = change;
         this.partitions = active.partitions();
         this.drains = active.drains();
@@ -84,9 +82,7 @@ final class ChangePlanner {
 
     private Optional<ChangePlan.Step> step(PartitionState partition) {
         PartitionTracker tracker = partitions.tracker(partition.partition());
-        boolean recoverable = new SurvivingReplicas(
-                        partition.partition(), hypothetical, tracker, workers, false, Map.of())
-                .isLossless();
+        boolean recoverable = workers.canElect(partition);
         Configuration current = partition.effectiveConfiguration();
         Configuration goal = recoverable ? goal(partition) : current;
         List<Member> receivers = without(goal, current);
@@ -116,7 +112,7 @@ final class ChangePlanner {
      * partitions.
      */
     private Configuration goal(PartitionState partition) {
-        Configuration next = partition.move().map(Move::target).orElse(partition.configuration());
+        Configuration next = partition.targetConfiguration();
         Configuration goal =
                 replacement.desired(with(partition, next), new MetadataBatch()).orElse(next);
         index.update(with(partition, goal));
@@ -147,11 +143,9 @@ final class ChangePlanner {
         long size = tracker.reports.values().stream()
                 .mapToLong(PartitionReport::sizeBytes)
                 .reduce(0, Math::max);
-        int percent = tracker.leaderReport(partition).stream()
-                .flatMap(report -> report.peers().stream())
-                .filter(peer -> peer.member().equals(receiver))
-                .mapToInt(peer -> peer.close() ? 100 : peer.snapshotPercent())
-                .reduce(0, Math::max);
+        int percent = tracker.peer(partition, receiver)
+                .map(peer -> peer.close() ? 100 : Math.max(0, peer.snapshotPercent()))
+                .orElse(0);
         return partition.configuration().contains(receiver) ? 0 : size * (100 - percent) / 100;
     }
 

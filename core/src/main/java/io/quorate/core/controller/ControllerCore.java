@@ -221,7 +221,7 @@ public final class ControllerCore {
                 ? Optional.of(new ActiveController(
                         settings, state, newCluster, epoch, links, controllers, maps, rules, recoveredMillis, now))
                 : Optional.empty();
-        active.ifPresent(current -> effects.accept(new ControllerEffect.Connect(current.addresses())));
+        active.ifPresent(_ -> effects.accept(new ControllerEffect.Connect(state.addresses())));
     }
 
     private void link(LinkChanged changed, Now now, Consumer<ControllerEffect> effects) {

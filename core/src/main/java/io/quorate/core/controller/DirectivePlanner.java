@@ -4,17 +4,15 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ElectedLeader;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Derives the directives that bring a partition's workers to the committed state. They are recomputed from that state
@@ -73,23 +71,17 @@ final class DirectivePlanner {
                             partition.configuration(),
                             partition.learners(),
                             elected.incarnation()));
-        } else if (!reportedLearners(leaderReport.get()).equals(sorted(partition.learners()))) {
+        } else if (!reportedLearners(leaderReport.get()).equals(new TreeSet<>(partition.learners()))) {
             sink.accept(
                     leader, new Directive.SetLearners(partition.partition(), partition.term(), partition.learners()));
         }
     }
 
     private static Set<Member> reportedLearners(PartitionReport report) {
-        return sorted(report.peers().stream()
+        return report.peers().stream()
                 .filter(PeerProgress::learner)
                 .map(PeerProgress::member)
-                .toList());
-    }
-
-    private static SortedSet<Member> sorted(List<Member> members) {
-        SortedSet<Member> sorted = new TreeSet<>(Members.ORDER);
-        sorted.addAll(members);
-        return sorted;
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**

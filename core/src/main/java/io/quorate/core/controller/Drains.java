@@ -64,7 +64,7 @@ final class Drains {
         keepRemovedWorkersDrained(batch, effects);
         request.propose(batch);
         List<String> stopped = state.drained().stream()
-                .filter(id -> workers.find(id).map(Drains::hasStopped).orElse(false) && !state.needs(id))
+                .filter(id -> workers.is(id, Drains::hasStopped) && !state.needs(id))
                 .toList();
         if (!stopped.isEmpty()) {
             batch.add(new WorkersForgotten(stopped));

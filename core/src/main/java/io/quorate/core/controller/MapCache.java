@@ -2,11 +2,9 @@ package io.quorate.core.controller;
 
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
-import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,8 +30,7 @@ final class MapCache {
     private ClusterMap build() {
         SortedMap<Integer, PartitionRoute> routes = new TreeMap<>();
         state.partitions().forEach((number, partition) -> routes.put(number, route(partition)));
-        SortedMap<String, WorkerAddress> workers = new TreeMap<>();
-        state.workers().forEach((id, worker) -> workers.put(id, worker.address()));
+
         SortedMap<String, String> regions = new TreeMap<>();
         if (state.level() >= ClusterMap.REGIONS_LEVEL) {
             state.workers().forEach((id, worker) -> regions.put(id, Zones.region(worker.zone())));
@@ -46,7 +43,7 @@ final class MapCache {
                 state.settings().map(ClusterSettings::replicas).orElse(0),
                 state.settings().map(ClusterSettings::effectiveWriteQuorum).orElse(0),
                 routes,
-                workers,
+                state.addresses(),
                 regions);
     }
 
@@ -54,7 +51,7 @@ final class MapCache {
         return new PartitionRoute(
                 partition.partition(),
                 partition.term(),
-                partition.elected().map(ElectedLeader::leader),
+                partition.leader(),
                 partition.establishedTerm(),
                 partition.configuration(),
                 partition.learners());

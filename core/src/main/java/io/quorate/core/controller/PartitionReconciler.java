@@ -30,7 +30,7 @@ final class PartitionReconciler {
 
     private final ClusterState state;
     private final Workers workers;
-    private final PartitionIndex index = new PartitionIndex();
+    private final PartitionIndex index;
     private final SortedMap<Integer, PartitionTracker> trackers = new TreeMap<>();
     private final Election election;
     private final LeaderMonitor leaderMonitor;
@@ -51,11 +51,12 @@ final class PartitionReconciler {
     PartitionReconciler(ClusterState state, Workers workers, ControllerRules rules, Now now) {
         this.state = state;
         this.workers = workers;
+        this.index = new PartitionIndex(state);
         this.election = new Election(state, workers, rules);
         this.leaderMonitor = new LeaderMonitor(state, workers, election);
         this.replacement = new Replacement(state, workers, index, rules);
         this.planner = new DirectivePlanner(workers);
-        index.rebuild(state);
+
         int unestablished = index.unestablished().cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));
     }
@@ -166,8 +167,7 @@ final class PartitionReconciler {
         return partition.established()
                 && partition.move().isEmpty()
                 && partition
-                        .elected()
-                        .map(ElectedLeader::leader)
+                        .leader()
                         .filter(leader -> workers.healthy(leader) && !tracker.isDamaged(leader))
                         .isPresent();
     }

@@ -7,9 +7,7 @@ import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
@@ -17,12 +15,12 @@ import io.quorate.core.message.PartitionReport.Role;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Builds the partition health report for operators. */
@@ -48,40 +46,27 @@ final class PartitionViews {
     }
 
     ClusterView all() {
-        List<PartitionView> views = new ArrayList<>();
-        int underReplicated = 0;
-        int leaderless = 0;
-        int moving = 0;
         int replicas = state.settings().map(ClusterSettings::replicas).orElse(0);
-        for (PartitionState partition : state.partitions().values()) {
-            PartitionView view = view(partition, replicas);
-            views.add(view);
-            underReplicated += healthyReplicas(view) < replicas ? 1 : 0;
-            leaderless += hasLeader(partition) ? 0 : 1;
-            moving += partition.move().isPresent() ? 1 : 0;
-        }
+        Collection<PartitionState> partitions = state.partitions().values();
+        List<PartitionView> views =
+                partitions.stream().map(partition -> view(partition, replicas)).toList();
         return new ClusterView(
                 views,
                 replicas,
                 state.settings().map(ClusterSettings::effectiveWriteQuorum).orElse(0),
-                underReplicated,
-                leaderless,
-                moving,
+                count(views, view -> count(view.replicas(), ReplicaView::healthy) < replicas),
+                count(partitions, partition -> !hasLeader(partition)),
+                count(partitions, partition -> partition.move().isPresent()),
                 state.mapVersion());
     }
 
-    private static long healthyReplicas(PartitionView view) {
-        return view.replicas().stream().filter(ReplicaView::healthy).count();
+    private static <T> int count(Collection<T> all, Predicate<T> condition) {
+        return (int) all.stream().filter(condition).count();
     }
 
     /** Whether the partition has an established, live leader. */
     private boolean hasLeader(PartitionState partition) {
-        return partition.established()
-                && partition
-                        .elected()
-                        .map(ElectedLeader::leader)
-                        .filter(this::alive)
-                        .isPresent();
+        return partition.established() && partition.leader().filter(this::alive).isPresent();
     }
 
     private boolean alive(Member member) {
@@ -101,7 +86,7 @@ final class PartitionViews {
         return new PartitionView(
                 partition.partition(),
                 partition.term(),
-                partition.elected().map(elected -> elected.leader().worker()),
+                partition.leader().map(Member::worker),
                 partition.established(),
                 replicas,
                 learners,
@@ -174,7 +159,7 @@ final class PartitionViews {
     }
 
     private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int target) {
-        if (replicas.stream().filter(ReplicaView::healthy).count() >= target) {
+        if (count(replicas, ReplicaView::healthy) >= target) {
             return Optional.empty();
         }
         List<String> missing = missing(partition);
@@ -234,28 +219,18 @@ final class PartitionViews {
                 && !tracker.map(found -> found.fenced.containsKey(member)).orElse(false));
         SortedSet<String> awaited = new TreeSet<>();
         if (!ControllerRules.STANDARD.fenceIsComplete(partition, reachable, member -> !alive(member))) {
-            partition.retained().stream()
-                    .map(RetainedConfiguration::configuration)
-                    .map(Configuration::members)
-                    .flatMap(List::stream)
+            partition.fenceTargets().stream()
                     .filter(member -> !reachable.contains(member))
+                    .filter(member -> partition.retained().isEmpty() || partition.isRetained(member))
                     .forEach(member -> awaited.add(name(member)));
-            if (partition.retained().isEmpty()) {
-                partition.configuration().members().stream()
-                        .filter(member -> !reachable.contains(member))
-                        .forEach(member -> awaited.add(name(member)));
-            }
         }
         return awaited;
     }
 
     private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> tracker) {
-        Optional<PartitionReport> own =
-                tracker.flatMap(found -> Optional.ofNullable(found.reports.get(member.worker())));
+        Optional<PartitionReport> own = tracker.map(found -> found.reports.get(member.worker()));
         Optional<PartitionReport> leader = tracker.flatMap(found -> found.leaderReport(partition));
-        Optional<PeerProgress> progress = leader.flatMap(report -> report.peers().stream()
-                .filter(peer -> peer.member().equals(member))
-                .findFirst());
+        Optional<PeerProgress> progress = tracker.flatMap(found -> found.peer(partition, member));
         boolean leads = leader.isPresent() && own.equals(leader);
         long lag = leads ? 0 : lag(leader, progress);
         boolean healthy = alive(member)

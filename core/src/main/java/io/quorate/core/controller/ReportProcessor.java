@@ -41,7 +41,7 @@ final class ReportProcessor {
         boolean wasHealthy = tracker.healthy();
         tracker.heartbeatReceived(heartbeat, now);
         boolean newEvidence = recordFailureEvidence(tracker, heartbeat);
-        boolean changed = !workers.heartbeatReceived(tracker, now).isEmpty() || wasDraining != tracker.draining;
+        boolean changed = workers.heartbeatReceived(tracker, now) || wasDraining != tracker.draining;
         recordReplicas(tracker, heartbeat);
         if (changed || wasHealthy != tracker.healthy()) {
             partitions.markWorkerDirty(tracker.id);
@@ -64,7 +64,7 @@ final class ReportProcessor {
     private void recordReplicas(WorkerTracker tracker, Heartbeat heartbeat) {
         BitSet reported = new BitSet();
         for (PartitionReport report : heartbeat.reports()) {
-            if (!exists(report.partition())) {
+            if (!state.isPartition(report.partition())) {
                 continue;
             }
             reported.set(report.partition());
@@ -85,11 +85,6 @@ final class ReportProcessor {
                 partitions.markWorkerDirty(tracker.id);
             }
         }
-    }
-
-    private boolean exists(int partition) {
-        return partition >= 0
-                && state.settings().map(all -> partition < all.partitions()).orElse(false);
     }
 
     /** Whether more than the progress of writes has changed. */
@@ -113,7 +108,7 @@ final class ReportProcessor {
 
     void handleReply(DirectiveReply reply) {
         Member from = reply.from();
-        if (!exists(reply.partition()) || !workers.hasCurrentDisk(from)) {
+        if (!state.isPartition(reply.partition()) || !workers.hasCurrentDisk(from)) {
             return;
         }
         PartitionTracker tracker = partitions.tracker(reply.partition());

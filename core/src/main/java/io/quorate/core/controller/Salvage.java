@@ -8,9 +8,7 @@ import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.controller.liveness.StaleDisks;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
-import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
@@ -126,11 +124,8 @@ final class Salvage {
      * Returns the heartbeats of workers with stale disks, if every other node can read the record that accepts them.
      */
     private List<Heartbeat> staleHeartbeats(Now now) {
-        List<String> down = workers.all().stream()
-                .filter(WorkerTracker::down)
-                .map(tracker -> tracker.id)
-                .toList();
-        boolean readable = upgrades.blockers(FeatureLevel.V0_3, down).isEmpty();
+
+        boolean readable = upgrades.blockers(FeatureLevel.V0_3, downWorkers()).isEmpty();
         return staleDisks.held(now).stream()
                 .filter(heartbeat -> readable && heartbeat.software().level() >= FeatureLevel.V0_3)
                 .toList();
@@ -147,12 +142,10 @@ final class Salvage {
         stale.forEach(heartbeat -> heartbeat
                 .reports()
                 .forEach(report -> onStaleDisks
-                        .computeIfAbsent(report.partition(), _ -> new TreeMap<>(Members.ORDER))
+                        .computeIfAbsent(report.partition(), _ -> new TreeMap<>())
                         .put(heartbeat.member(), report)));
         List<SurvivingReplicas> affected = new ArrayList<>();
-        for (int number = 0;
-                number < state.settings().map(ClusterSettings::partitions).orElse(0);
-                number++) {
+        for (int number = 0; state.isPartition(number); number++) {
             SurvivingReplicas survivors = new SurvivingReplicas(
                     number,
                     state,
@@ -183,11 +176,8 @@ final class Salvage {
             return Optional.of(
                     "Still waiting for workers to report, so the plan is not final. Try again in a few seconds.");
         }
-        List<String> down = workers.all().stream()
-                .filter(WorkerTracker::down)
-                .map(tracker -> tracker.id)
-                .toList();
-        return upgrades.blockers(Salvaged.LEVEL, down).or(() -> tooFewWorkers(affected));
+
+        return upgrades.blockers(Salvaged.LEVEL, downWorkers()).or(() -> tooFewWorkers(affected));
     }
 
     private Optional<String> tooFewWorkers(List<SurvivingReplicas> affected) {
@@ -286,6 +276,13 @@ final class Salvage {
 
     private Stream<WorkerTracker> liveWorkers() {
         return workers.all().stream().filter(WorkerTracker::up);
+    }
+
+    private List<String> downWorkers() {
+        return workers.all().stream()
+                .filter(WorkerTracker::down)
+                .map(tracker -> tracker.id)
+                .toList();
     }
 
     private int writeQuorum() {

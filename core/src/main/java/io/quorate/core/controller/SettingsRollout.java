@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
@@ -68,31 +69,25 @@ final class SettingsRollout {
         if (controller.salvage().isRequired()) {
             return SALVAGE;
         }
+        Workers workers = controller.workers();
         if (behind.stream()
-                .anyMatch(partition -> canElect(partition, controller)
+                .anyMatch(partition -> workers.canElect(partition)
                         && controller.partitions().replacement().canProgress(partition))) {
             return "";
         }
-        if (!behind.stream().allMatch(partition -> canElect(partition, controller))) {
+        if (!behind.stream().allMatch(workers::canElect)) {
             return "lost workers to return, or for " + SALVAGE;
         }
         int missing = state.settings().orElseThrow().replicas()
-                - controller.workers().healthyWorkers().size();
+                - workers.healthyWorkers().size();
         return missing > 0
                 ? missing + (missing == 1 ? " more worker" : " more workers")
                 : behind.stream()
                         .flatMap(partition -> partition.configuration().members().stream())
-                        .filter(member -> !controller.workers().alive(member))
+                        .filter(member -> !workers.alive(member))
                         .map(Member::worker)
                         .distinct()
                         .sorted()
                         .collect(Collectors.joining(", "));
-    }
-
-    private boolean canElect(PartitionState partition, ActiveController controller) {
-        int number = partition.partition();
-        return new SurvivingReplicas(
-                        number, state, controller.partitions().tracker(number), controller.workers(), false, Map.of())
-                .isLossless();
     }
 }

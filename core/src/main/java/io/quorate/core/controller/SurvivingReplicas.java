@@ -8,7 +8,6 @@ import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.placement.Replacement;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -31,7 +29,7 @@ final class SurvivingReplicas {
     private final Optional<PartitionState> committedState;
     private final PartitionTracker tracker;
     private final Workers workers;
-    private final SortedMap<Member, PartitionReport> held = new TreeMap<>(Members.ORDER);
+    private final SortedMap<Member, PartitionReport> held = new TreeMap<>();
     private final boolean lossless;
 
     /**
@@ -53,19 +51,13 @@ final class SurvivingReplicas {
                 workers.memberOf(id).filter(workers::alive).ifPresent(member -> held.put(member, report)));
         this.lossless = stale
                 ? hasNoLaterLeader()
-                : committedState.map(this::canBeFenced).orElse(true);
+                : committedState.map(workers::canElect).orElse(true);
         held.putAll(staleReplicas);
     }
 
     /** Whether the most up-to-date surviving log is guaranteed to contain every acknowledged write. */
     boolean isLossless() {
         return lossless;
-    }
-
-    private boolean canBeFenced(PartitionState known) {
-        Set<Member> alive = known.fenceTargets();
-        alive.removeIf(member -> !workers.alive(member));
-        return ControllerRules.STANDARD.fenceIsComplete(known, alive, workers::lost);
     }
 
     /**

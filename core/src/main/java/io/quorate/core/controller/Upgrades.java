@@ -72,14 +72,16 @@ final class Upgrades {
     }
 
     private Optional<String> problem(List<String> ids) {
-        return ids.stream().flatMap(id -> problem(id).stream()).findFirst().or(() -> blockers(ids));
+        // Release 0.1.0 cannot read the record that removes a worker.
+        int level = new WorkersForgotten(ids).level();
+        return ids.stream().flatMap(id -> problem(id).stream()).findFirst().or(() -> blockers(level, ids));
     }
 
     private Optional<String> problem(String id) {
         if (state.worker(id).isEmpty()) {
             return Optional.of("Worker " + id + " is not registered.");
         }
-        if (!workers.find(id).map(WorkerTracker::down).orElse(false)) {
+        if (!workers.is(id, WorkerTracker::down)) {
             return Optional.of(
                     "Worker " + id + " is not down. Stop it, and wait until 'quorate status' shows it as down.");
         }
@@ -87,11 +89,6 @@ final class Upgrades {
                 ? Optional.of("Worker " + id
                         + " has replicas that have not been re-replicated yet. Start a replacement worker, or wait.")
                 : Optional.empty();
-    }
-
-    /** Release 0.1.0 cannot read the record that removes a worker. */
-    private Optional<String> blockers(List<String> leaving) {
-        return blockers(new WorkersForgotten(leaving).level(), leaving);
     }
 
     /** Returns why the cluster is below this feature level and how to raise it; empty if it has the level. */
@@ -160,7 +157,7 @@ final class Upgrades {
     List<String> nodesWithoutCertificate() {
         SortedMap<String, Software> all = software(controllers, List.of());
         state.workers().keySet().stream()
-                .filter(id -> !workers.find(id).map(WorkerTracker::up).orElse(false))
+                .filter(id -> !workers.is(id, WorkerTracker::up))
                 .forEach(id -> all.put(WORKER + id, Software.UNKNOWN));
         all.values().removeIf(Software::certified);
         return List.copyOf(all.keySet());

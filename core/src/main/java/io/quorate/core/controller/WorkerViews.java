@@ -4,7 +4,6 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.port.ControllerService.WorkerView;
@@ -29,10 +28,7 @@ final class WorkerViews {
         SortedMap<String, Integer> leads = new TreeMap<>();
         SortedMap<String, Integer> holds = new TreeMap<>();
         for (PartitionState partition : state.partitions().values()) {
-            partition
-                    .elected()
-                    .map(ElectedLeader::leader)
-                    .ifPresent(leader -> leads.merge(leader.worker(), 1, Integer::sum));
+            partition.leader().ifPresent(leader -> leads.merge(leader.worker(), 1, Integer::sum));
             for (Member member : partition.configuration().members()) {
                 if (active.workers().hasCurrentDisk(member)) {
                     holds.merge(member.worker(), 1, Integer::sum);

@@ -13,6 +13,7 @@ import io.quorate.core.replica.table.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A read-only view of a replica, for probes and invariant checks. */
 public final class ReplicaInspector {
@@ -77,28 +78,18 @@ public final class ReplicaInspector {
 
     /** Whether the replica is sending a snapshot. */
     public boolean isSending() {
-        Leader leader = roles.leader().orElse(null);
-        if (leader != null) {
-            for (Progress progress : leader.term().peers()) {
-                if (progress.snapshot != null) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return anyPeer(peer -> peer.snapshot != null);
     }
 
     /** Whether the replica retains entries for a peer that is catching up from the log. */
     public boolean isCatchingUp() {
-        Leader leader = roles.leader().orElse(null);
-        if (leader != null) {
-            for (Progress progress : leader.term().peers()) {
-                if (progress.pin != null && progress.snapshot == null) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return anyPeer(peer -> peer.pin != null && peer.snapshot == null);
+    }
+
+    private boolean anyPeer(Predicate<Progress> condition) {
+        return roles.leader()
+                .filter(leader -> leader.term().peers().stream().anyMatch(condition))
+                .isPresent();
     }
 
     /** Whether a key is being loaded from the store. */

@@ -2,7 +2,7 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.DefaultSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -95,7 +95,7 @@ class DiskFaultScenarioTest {
 
     @Test
     void aClusterStartsEvenWithFullDisks() {
-        TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 0);
+        TestCluster cluster = new TestCluster(DefaultSettings.CONTROLLER, 0);
         cluster.add("w1").diskLow = true;
         cluster.add("w2").diskLow = true;
 

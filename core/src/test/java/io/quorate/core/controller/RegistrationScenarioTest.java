@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.DefaultSettings;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.HeartbeatResponse.Accepted;
@@ -64,7 +65,7 @@ class RegistrationScenarioTest {
 
     @Test
     void anEmptyControllerDoesNotAdoptAnExistingCluster() {
-        TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 0);
+        TestCluster cluster = new TestCluster(DefaultSettings.CONTROLLER, 0);
         FakeWorker worker = cluster.add("w1");
         worker.cluster = Optional.of(new UUID(5, 5));
 
@@ -176,7 +177,7 @@ class RegistrationScenarioTest {
 
     @Test
     void theFirstWorkersWriteQuorumIsUsedIfTheControllerHasNone() {
-        TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 0);
+        TestCluster cluster = new TestCluster(DefaultSettings.CONTROLLER, 0);
         FakeWorker worker = cluster.add("w1");
         worker.writeQuorum = Optional.of(1);
 

@@ -2,7 +2,7 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.DefaultSettings;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.Heartbeat;
@@ -223,7 +223,7 @@ class ReplacementScenarioTest {
 
     @Test
     void aClusterStartedWithTwoWorkersGrowsWhenTheThirdJoins() {
-        TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 2);
+        TestCluster cluster = new TestCluster(DefaultSettings.CONTROLLER, 2);
         cluster.run(2_500);
         assertThat(cluster.state().partitions()).isEmpty();
 

@@ -4,7 +4,6 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
 import io.quorate.core.message.BackupMessage.RestoreRequest;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ public final class RestoreScheduler {
     private final Restore restore;
     private final ClusterState state;
     private final Report noReport;
-    private final Map<Member, Report> reports = new TreeMap<>(Members.ORDER);
+    private final Map<Member, Report> reports = new TreeMap<>();
 
     public RestoreScheduler(Restore restore, ClusterState state, Now now) {
         this.restore = restore;
@@ -42,7 +41,7 @@ public final class RestoreScheduler {
 
     /** Returns each member's remaining work. */
     public Map<Member, RestoreRequest> nextRound() {
-        Map<Member, RestoreRequest> requests = new TreeMap<>(Members.ORDER);
+        Map<Member, RestoreRequest> requests = new TreeMap<>();
         state.partitions()
                 .forEach((number, partition) -> partition.fenceTargets().stream()
                         .filter(member ->

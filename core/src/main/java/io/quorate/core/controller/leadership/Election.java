@@ -8,16 +8,13 @@ import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ElectedLeader;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.controller.state.RetainedConfiguration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Chooses a term's leader from the replies to its fence. Action {@code Elect}.
@@ -92,7 +89,8 @@ public final class Election {
      */
     private NavigableMap<Member, LogPosition> eligibleReplies(
             PartitionState partition, PartitionTracker tracker, Now now) {
-        NavigableMap<Member, LogPosition> suitable = replies(tracker, member -> isSuitable(tracker, member));
+        NavigableMap<Member, LogPosition> suitable = new TreeMap<>(tracker.fenced);
+        suitable.keySet().removeIf(member -> !isSuitable(tracker, member));
         if (rules.fenceIsComplete(partition, suitable.keySet(), workers::lost)) {
             return suitable;
         }
@@ -100,7 +98,7 @@ public final class Election {
         boolean enough = rules.fenceIsComplete(partition, tracker.fenced.keySet(), workers::lost);
         return enough && (!stillAvoiding || hasSuitableCandidate(partition, tracker))
                 ? tracker.fenced
-                : new TreeMap<>(Members.ORDER);
+                : new TreeMap<>();
     }
 
     private boolean hasSuitableCandidate(PartitionState partition, PartitionTracker tracker) {
@@ -108,16 +106,6 @@ public final class Election {
                 tracker.fenced.values().stream().max(LogPosition::compareTo).orElse(LogPosition.START);
         return partition.configuration().members().stream()
                 .anyMatch(member -> isSuitable(tracker, member) && greatest.equals(tracker.fenced.get(member)));
-    }
-
-    private static NavigableMap<Member, LogPosition> replies(PartitionTracker tracker, Predicate<Member> filter) {
-        NavigableMap<Member, LogPosition> matching = new TreeMap<>(Members.ORDER);
-        tracker.fenced.forEach((member, last) -> {
-            if (filter.test(member)) {
-                matching.put(member, last);
-            }
-        });
-        return matching;
     }
 
     /** Whether the member is healthy and intact, and the term was not started to replace it. */
@@ -157,9 +145,7 @@ public final class Election {
 
     /** Returns the latest retained configuration with an up-to-date member, preferring one that can commit. */
     private Optional<Configuration> configurationOf(List<Member> upToDate, PartitionState partition) {
-        List<Configuration> candidates = partition.retained().reversed().stream()
-                .filter(RetainedConfiguration::hadLeader)
-                .map(RetainedConfiguration::configuration)
+        List<Configuration> candidates = partition.ledConfigurations().reversed().stream()
                 .filter(each -> upToDate.stream().anyMatch(each::contains))
                 .toList();
         return candidates.stream()
@@ -181,9 +167,7 @@ public final class Election {
         if (workers.canCommit(partition.configuration())) {
             return Optional.empty();
         }
-        return partition.retained().reversed().stream()
-                .filter(RetainedConfiguration::hadLeader)
-                .map(RetainedConfiguration::configuration)
+        return partition.ledConfigurations().reversed().stream()
                 .filter(each -> !each.equals(partition.configuration()) && workers.canCommit(each))
                 .findFirst();
     }

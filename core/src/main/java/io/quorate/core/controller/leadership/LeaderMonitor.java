@@ -143,8 +143,7 @@ public final class LeaderMonitor {
 
     /** A damaged leader is replaced only once another member is intact and has nearly caught up. */
     private Optional<String> damage(PartitionState partition, Member leader, PartitionTracker tracker) {
-        boolean hasSuccessor = tracker.leaderReport(partition).stream()
-                .flatMap(report -> report.peers().stream())
+        boolean hasSuccessor = tracker.peers(partition)
                 .filter(peer -> peer.close() && !peer.learner())
                 .map(PeerProgress::member)
                 .anyMatch(member -> workers.healthy(member) && !tracker.isDamaged(member));

@@ -3,9 +3,9 @@ package io.quorate.core.controller.leadership;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.PartitionReport;
+import io.quorate.core.message.PartitionReport.PeerProgress;
 import io.quorate.core.message.PartitionReport.Role;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The active controller's soft state for one partition. It is rebuilt from reports after a controller failover. */
 public final class PartitionTracker {
@@ -22,10 +23,10 @@ public final class PartitionTracker {
     public final SortedMap<String, PartitionReport> reports = new TreeMap<>();
 
     /** The log positions in the fence replies of the current term, from current incarnations only. */
-    public final NavigableMap<Member, LogPosition> fenced = new TreeMap<>(Members.ORDER);
+    public final NavigableMap<Member, LogPosition> fenced = new TreeMap<>();
 
     /** Members that reported having no replica. */
-    public final SortedSet<Member> missing = new TreeSet<>(Members.ORDER);
+    public final SortedSet<Member> missing = new TreeSet<>();
 
     public final ResendBackoff backoff = new ResendBackoff();
 
@@ -104,10 +105,18 @@ public final class PartitionTracker {
 
     /** Returns the elected leader's report, if it confirms that it leads the current term. */
     public Optional<PartitionReport> leaderReport(PartitionState state) {
-        return state.elected()
-                .flatMap(leading ->
-                        Optional.ofNullable(reports.get(leading.leader().worker())))
+        return state.leader()
+                .map(leader -> reports.get(leader.worker()))
                 .filter(report -> report.term() == state.term() && report.role() == Role.LEADER);
+    }
+
+    /** Returns the progress of the other replicas, according to the {@link #leaderReport}. */
+    public Stream<PeerProgress> peers(PartitionState state) {
+        return leaderReport(state).stream().flatMap(report -> report.peers().stream());
+    }
+
+    public Optional<PeerProgress> peer(PartitionState state, Member member) {
+        return peers(state).filter(peer -> peer.member().equals(member)).findFirst();
     }
 
     /** Whether the member reports unreadable state. */

@@ -39,7 +39,11 @@ public final class Admission {
         record Wait(String reason) implements Verdict {}
 
         /** The sender is rejected permanently. */
-        record Reject(Rejected rejection) implements Verdict {}
+        record Reject(Rejected rejection) implements Verdict {
+            Reject(Kind kind, String detail) {
+                this(new Rejected(kind, detail));
+            }
+        }
     }
 
     private final ClusterState state;
@@ -71,19 +75,21 @@ public final class Admission {
             return new Wait("the cluster is being created");
         }
         if (heartbeat.cluster().isPresent() && !heartbeat.cluster().equals(state.cluster())) {
-            return new Reject(otherCluster(heartbeat));
+            return otherCluster(heartbeat);
         }
         if (heartbeat.software().level() < state.level()) {
-            return new Reject(otherSettings("worker " + heartbeat.worker() + " runs release "
-                    + heartbeat.software().version()
-                    + ", which does not support the cluster's feature level: start it with the release that the"
-                    + " other nodes run"));
+            return new Reject(
+                    Kind.OTHER_SETTINGS,
+                    "worker " + heartbeat.worker() + " runs release "
+                            + heartbeat.software().version()
+                            + ", which does not support the cluster's feature level: start it with the release that the"
+                            + " other nodes run");
         }
         if (isAbandoned(heartbeat)) {
-            return new Reject(new Rejected(
+            return new Reject(
                     Kind.OLD_COPY,
                     "the cluster was salvaged without this disk of " + heartbeat.worker()
-                            + "; its replicas can no longer vote, but may hold the only copy of some writes"));
+                            + "; its replicas can no longer vote, but may hold the only copy of some writes");
         }
         Optional<RegisteredWorker> registered = state.worker(heartbeat.worker());
         Verdict verdict = registered
@@ -145,7 +151,7 @@ public final class Admission {
         long firstNanos = conflicts.firstNanos(heartbeat, now);
         if (seenSince(heartbeat.worker(), firstNanos)) {
             // The original runs, so this is a clone.
-            return new Reject(staleDisk(heartbeat));
+            return staleDisk(heartbeat);
         }
         if (staleDisks.hold(heartbeat, stale.getAsBoolean(), now)) {
             return new Wait("the disk of " + heartbeat.worker()
@@ -156,13 +162,11 @@ public final class Admission {
         // Workers that still count as up may have been stopped together with this one.
         return staleDisks.isNeeded(heartbeat.member(), other -> seenSince(other, firstNanos))
                 ? undecided
-                : new Reject(staleDisk(heartbeat));
+                : staleDisk(heartbeat);
     }
 
     private boolean seenSince(String worker, long nanos) {
-        return workers.find(worker)
-                .filter(tracker -> tracker.up() && tracker.silentSinceNanos - nanos > 0)
-                .isPresent();
+        return workers.is(worker, tracker -> tracker.up() && tracker.silentSinceNanos - nanos > 0);
     }
 
     private Verdict otherDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
@@ -170,7 +174,7 @@ public final class Admission {
         boolean superseded = last > 0 && !Incarnation.isLater(heartbeat.incarnation(), last);
         if (superseded) {
             return conflicts.recordAndConfirm(heartbeat, now)
-                    ? new Reject(duplicate(heartbeat, known))
+                    ? duplicate(heartbeat, known)
                     : new Wait("this worker ID is now registered with another disk");
         }
         long silence = heartbeat.address().equals(known.address())
@@ -186,7 +190,7 @@ public final class Admission {
     private Verdict contested(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         conflicts.recordAndConfirm(heartbeat, now);
         return seenSince(known.id(), conflicts.firstNanos(heartbeat, now))
-                ? new Reject(duplicate(heartbeat, known))
+                ? duplicate(heartbeat, known)
                 : new Wait("a worker " + known.id() + " at " + known.address().http()
                         + " sent a heartbeat recently: waiting for it to time out");
     }
@@ -206,22 +210,25 @@ public final class Admission {
         if (requested.isPresent() && !stale.getAsBoolean()) {
             Optional<Integer> stored = cluster.writeQuorum();
             if (stored.isPresent() && !stored.equals(requested)) {
-                return new Reject(otherSettings(
+                return new Reject(
+                        Kind.OTHER_SETTINGS,
                         "WRITE_QUORUM is " + requested.get() + " here, but the cluster has WRITE_QUORUM " + stored.get()
                                 + ": remove the setting, or change the cluster with \"quorate config set write-quorum "
-                                + requested.get() + "\""));
+                                + requested.get() + "\"");
             }
             if (!ClusterSettings.isValid(cluster.replicas(), requested.get())) {
-                return new Reject(otherSettings("WRITE_QUORUM is " + requested.get()
-                        + " here, but it must be 1 to REPLICAS, which is " + cluster.replicas()
-                        + ": correct it, or change the cluster with \"quorate config set replicas "
-                        + Math.max(1, requested.get()) + "\""));
+                return new Reject(
+                        Kind.OTHER_SETTINGS,
+                        "WRITE_QUORUM is " + requested.get()
+                                + " here, but it must be 1 to REPLICAS, which is " + cluster.replicas()
+                                + ": correct it, or change the cluster with \"quorate config set replicas "
+                                + Math.max(1, requested.get()) + "\"");
             }
         }
         return new Register(RegisteredWorker.of(heartbeat));
     }
 
-    private Rejected otherCluster(Heartbeat heartbeat) {
+    private Verdict otherCluster(Heartbeat heartbeat) {
         String theirs = heartbeat.cluster().orElseThrow().toString();
         String ours = state.cluster().orElseThrow().toString();
         String line = state.workers().isEmpty()
@@ -231,26 +238,22 @@ public final class Admission {
                 : "the disk of " + heartbeat.worker() + " belongs to cluster " + theirs
                         + ", but this controller manages cluster " + ours
                         + ": point CONTROLLER at the right one, or start the worker on an empty data directory";
-        return new Rejected(Kind.OTHER_CLUSTER, line);
+        return new Reject(Kind.OTHER_CLUSTER, line);
     }
 
-    private static Rejected staleDisk(Heartbeat heartbeat) {
-        return new Rejected(
+    private static Verdict staleDisk(Heartbeat heartbeat) {
+        return new Reject(
                 Kind.OLD_COPY,
                 "the disk of " + heartbeat.worker()
                         + " is stale (restored from a snapshot) or was removed with 'quorate forget': the cluster"
                         + " has seen a later state of it, so it cannot vote.");
     }
 
-    private static Rejected duplicate(Heartbeat heartbeat, RegisteredWorker known) {
-        return new Rejected(
+    private static Verdict duplicate(Heartbeat heartbeat, RegisteredWorker known) {
+        return new Reject(
                 Kind.DUPLICATE_ID,
                 "a worker " + known.id() + " is already running at "
                         + known.address().http() + ", so the one at "
                         + heartbeat.address().http() + " is rejected: give it another ID");
-    }
-
-    private static Rejected otherSettings(String line) {
-        return new Rejected(Kind.OTHER_SETTINGS, line);
     }
 }

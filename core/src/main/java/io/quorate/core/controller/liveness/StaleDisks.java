@@ -7,7 +7,6 @@ import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.message.Heartbeat;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -67,16 +66,10 @@ public final class StaleDisks {
      * @param reliable selects the live workers that may be counted
      */
     boolean isNeeded(Member disk, Predicate<String> reliable) {
+        Predicate<Member> counted =
+                member -> !member.equals(disk) && !held.containsKey(member.worker()) && reliable.test(member.worker());
         return state.partitions().values().stream()
-                .filter(partition -> partition.isRetained(disk))
-                .anyMatch(partition -> {
-                    Set<Member> voters = partition.fenceTargets();
-                    voters.removeIf(member -> member.equals(disk)
-                            || !workers.alive(member)
-                            || held.containsKey(member.worker())
-                            || !reliable.test(member.worker()));
-                    return !ControllerRules.STANDARD.fenceIsComplete(partition, voters, workers::lost);
-                });
+                .anyMatch(partition -> partition.isRetained(disk) && !workers.canElect(partition, counted));
     }
 
     /** Stops holding a worker whose disk was accepted. */

@@ -5,7 +5,6 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord.WatermarksRaised;
 import java.util.OptionalLong;
@@ -23,7 +22,7 @@ public final class Watermarks {
     private final ClusterState state;
 
     /** Reported, and higher than what the metadata log has. */
-    private final SortedMap<Member, Watermark> pending = new TreeMap<>(Members.ORDER);
+    private final SortedMap<Member, Watermark> pending = new TreeMap<>();
 
     private OptionalLong persistedNanos = OptionalLong.empty();
     private boolean startConfirmed;

@@ -6,13 +6,16 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.liveness.WorkerTracker.Condition;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.ElectedLeader;
+import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -93,27 +96,25 @@ public final class Workers {
             if (refused) {
                 tracker.failoverLimiter.reset();
             }
-            change(tracker, evaluate(tracker, refused, now), now, changed);
+            if (change(tracker, evaluate(tracker, refused, now), now)) {
+                changed.add(tracker.id);
+            }
         }
         return changed;
     }
 
-    /** Re-evaluates a worker after its heartbeat; returns it if its condition changed. */
-    public SortedSet<String> heartbeatReceived(WorkerTracker tracker, Now now) {
-        SortedSet<String> changed = new TreeSet<>();
-        change(tracker, refusesConnections(tracker, now) ? Condition.SUSPECTED : Condition.UP, now, changed);
-        return changed;
+    /** Re-evaluates a worker after its heartbeat; returns whether its condition changed. */
+    public boolean heartbeatReceived(WorkerTracker tracker, Now now) {
+        return change(tracker, refusesConnections(tracker, now) ? Condition.SUSPECTED : Condition.UP, now);
     }
 
-    private void change(WorkerTracker tracker, Condition next, Now now, SortedSet<String> changed) {
-        if (next == tracker.condition) {
-            return;
-        }
-        if (next == Condition.UP) {
+    private static boolean change(WorkerTracker tracker, Condition next, Now now) {
+        boolean changed = next != tracker.condition;
+        if (changed && next == Condition.UP) {
             tracker.upSinceNanos = now.monotonicNanos();
         }
         tracker.condition = next;
-        changed.add(tracker.id);
+        return changed;
     }
 
     /** Silence and refused connections only worsen the condition; only a heartbeat improves it. */
@@ -217,6 +218,18 @@ public final class Workers {
         return configuration.members().stream().filter(this::alive).count() >= configuration.writeQuorum();
     }
 
+    /** Whether the live members can complete a fence of the partition. */
+    public boolean canElect(PartitionState partition) {
+        return canElect(partition, _ -> true);
+    }
+
+    /** Like {@link #canElect(PartitionState)}, counting only the selected members. */
+    boolean canElect(PartitionState partition, Predicate<Member> counted) {
+        Set<Member> voters = partition.fenceTargets();
+        voters.removeIf(member -> !alive(member) || !counted.test(member));
+        return ControllerRules.STANDARD.fenceIsComplete(partition, voters, this::lost);
+    }
+
     /** Returns the workers eligible for more replicas. In a new cluster, that includes those low on disk space. */
     public List<RegisteredWorker> healthyWorkers() {
         boolean isNew = state.partitions().isEmpty();
@@ -226,7 +239,8 @@ public final class Workers {
                 .toList();
     }
 
-    private boolean is(String worker, Predicate<WorkerTracker> condition) {
+    /** Whether the worker is known and meets the condition. */
+    public boolean is(String worker, Predicate<WorkerTracker> condition) {
         WorkerTracker tracker = trackers.get(worker);
         return tracker != null && condition.test(tracker);
     }

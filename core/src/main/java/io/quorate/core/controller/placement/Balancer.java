@@ -7,11 +7,11 @@ import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
+import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -65,13 +65,11 @@ public final class Balancer {
     }
 
     public void propose(Now now, MetadataBatch batch) {
-        if (!clusterIsStable() || !hasCapacity(batch)) {
+        if (!clusterIsStable() || !hasCapacity(batch, movesAtOnce)) {
             return;
         }
         List<RegisteredWorker> stable = workers.healthyWorkers().stream()
-                .filter(worker -> workers.find(worker.id())
-                        .map(tracker -> tracker.stable(now))
-                        .orElse(false))
+                .filter(worker -> workers.is(worker.id(), tracker -> tracker.stable(now)))
                 .toList();
         List<RegisteredWorker> inRegion = stable.stream()
                 .filter(worker -> workers.inLeaderRegion(worker.member()))
@@ -103,10 +101,6 @@ public final class Balancer {
                         .allMatch(worker -> index.replicas(worker.id()) == 0 || workers.alive(worker.member()));
     }
 
-    private boolean hasCapacity(MetadataBatch batch) {
-        return hasCapacity(batch, movesAtOnce);
-    }
-
     private boolean hasCapacity(MetadataBatch batch, int limit) {
         return index.balances().cardinality() + batch.balances() + batch.starts() < limit;
     }
@@ -116,8 +110,7 @@ public final class Balancer {
         for (PartitionState partition : state.partitions().values()) {
             PartitionTracker tracker = trackers.apply(partition.partition());
             List<Member> members = partition.configuration().members();
-            Optional<Member> remoteLeader =
-                    partition.elected().map(ElectedLeader::leader).filter(leader -> !workers.inLeaderRegion(leader));
+            Optional<Member> remoteLeader = partition.leader().filter(leader -> !workers.inLeaderRegion(leader));
             if ((remoteLeader.isPresent() || !workers.inLeaderRegion(members.getFirst()))
                     && hasCapacity(batch, maxConcurrentTransfers())
                     && partition.move().isEmpty()
@@ -136,9 +129,9 @@ public final class Balancer {
     private static boolean isNearlyCaughtUp(PartitionState partition, Member member, PartitionTracker tracker) {
         return !tracker.isDamaged(member)
                 && (partition.isLedBy(member)
-                        || tracker.leaderReport(partition).stream()
-                                .flatMap(report -> report.peers().stream())
-                                .anyMatch(peer -> peer.member().equals(member) && peer.close()));
+                        || tracker.peer(partition, member)
+                                .filter(PeerProgress::close)
+                                .isPresent());
     }
 
     private int maxConcurrentTransfers() {
@@ -234,7 +227,7 @@ public final class Balancer {
             return;
         }
         for (PartitionState partition : state.partitions().values()) {
-            if (!hasCapacity(batch)) {
+            if (!hasCapacity(batch, movesAtOnce)) {
                 return;
             }
             if (partition.move().isEmpty()) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -39,10 +40,9 @@ final class HashRing {
     /** Returns the workers' list indexes in ring order, starting at the partition's point. */
     int[] from(int partition) {
         int[] order = new int[workers];
-        if (workers == 0) {
-            return order;
-        }
-        int start = firstAfter(hash("partition " + partition));
+
+        int found = Collections.binarySearch(points, new Point(hash("partition " + partition), -1), ORDER);
+        int start = found >= 0 ? found : -found - 1;
         boolean[] seen = new boolean[workers];
         int count = 0;
         for (int step = 0; count < workers; step++) {
@@ -53,20 +53,6 @@ final class HashRing {
             }
         }
         return order;
-    }
-
-    private int firstAfter(long position) {
-        int from = 0;
-        int to = points.size();
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            if (Long.compareUnsigned(points.get(middle).position, position) < 0) {
-                from = middle + 1;
-            } else {
-                to = middle;
-            }
-        }
-        return from;
     }
 
     private long hash(String text) {

@@ -24,12 +24,7 @@ public final class PartitionIndex {
     private final BitSet repairs = new BitSet();
     private final BitSet balances = new BitSet();
 
-    public void rebuild(ClusterState state) {
-        indexed.clear();
-        loads.clear();
-        unestablished.clear();
-        repairs.clear();
-        balances.clear();
+    public PartitionIndex(ClusterState state) {
         state.partitions().values().forEach(this::update);
     }
 
@@ -53,16 +48,11 @@ public final class PartitionIndex {
         for (Member member : state.allMembers()) {
             load(member.worker()).partitions.set(state.partition(), delta > 0);
         }
-        Configuration goal = goal(state);
-        for (Member member : goal.members()) {
+        Configuration target = state.targetConfiguration();
+        for (Member member : target.members()) {
             load(member.worker()).replicas += delta;
         }
-        load(goal.members().getFirst().worker()).preferredLeaders += delta;
-    }
-
-    /** Returns the configuration that the partition will have after its current move. */
-    static Configuration goal(PartitionState state) {
-        return state.move().map(Move::target).orElse(state.configuration());
+        load(target.members().getFirst().worker()).preferredLeaders += delta;
     }
 
     private WorkerLoad load(String worker) {

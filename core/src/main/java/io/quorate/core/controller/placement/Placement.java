@@ -60,11 +60,9 @@ final class Placement {
     }
 
     private List<Member> members(int[] positions) {
-        List<Member> members = new ArrayList<>(positions.length);
-        for (int position : positions) {
-            members.add(workers.get(position).member());
-        }
-        return members;
+        return Arrays.stream(positions)
+                .mapToObj(position -> workers.get(position).member())
+                .toList();
     }
 
     /**

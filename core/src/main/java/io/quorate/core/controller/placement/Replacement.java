@@ -78,7 +78,7 @@ public final class Replacement {
         Optional<PartitionReport> leader = tracker.leaderReport(partition);
         pendingRepairs.clear(partition.partition());
         if (partition.inLearningPhase()) {
-            proceed(partition, partition.move().orElseThrow(), leader, tracker, now, batch);
+            proceed(partition, tracker, now, batch);
             return;
         }
         pendingRepairs.set(partition.partition(), !needsNoRepair(partition));
@@ -123,22 +123,16 @@ public final class Replacement {
     private static boolean isBeingDropped(Member member, PartitionState partition, PartitionTracker tracker) {
         return !partition.needs(member)
                 && (tracker.reports.containsKey(member.worker())
-                        || tracker.leaderReport(partition)
-                                .flatMap(report -> progress(report, member))
-                                .isPresent());
+                        || progress(partition, tracker, member).isPresent());
     }
 
-    private void proceed(
-            PartitionState partition,
-            Move move,
-            Optional<PartitionReport> leader,
-            PartitionTracker tracker,
-            Now now,
-            MetadataBatch batch) {
+    private void proceed(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        Move move = partition.move().orElseThrow();
+        Optional<PartitionReport> leader = tracker.leaderReport(partition);
         Optional<String> reason = cancelReason(partition, move, partition.learners());
         if (reason.isPresent()) {
             batch.abortMove(partition, reason.get());
-        } else if (isStuck(partition, leader, tracker, now)) {
+        } else if (isStuck(partition, tracker, now)) {
             batch.abortMove(partition, "the move is cancelled because the new replica is not catching up");
         } else if (leader.filter(report -> caughtUp(partition, report, tracker)).isPresent()
                 && hasCaughtUpQuorum(move.target(), leader)
@@ -170,9 +164,7 @@ public final class Replacement {
      * the target index.
      */
     private boolean caughtUp(PartitionState partition, PartitionReport leader, PartitionTracker tracker) {
-        List<PeerProgress> learners = partition.learners().stream()
-                .flatMap(learner -> progress(leader, learner).stream())
-                .toList();
+        List<PeerProgress> learners = learners(partition, tracker);
         if (learners.size() < partition.learners().size()) {
             return false;
         }
@@ -200,16 +192,21 @@ public final class Replacement {
         return others + 1 >= target.writeQuorum();
     }
 
-    private static Optional<PeerProgress> progress(PartitionReport report, Member learner) {
-        return report.peers().stream()
+    private static Optional<PeerProgress> progress(PartitionState partition, PartitionTracker tracker, Member learner) {
+        return tracker.peers(partition)
                 .filter(peer -> peer.learner() && peer.member().equals(learner))
                 .findFirst();
     }
 
-    private static boolean isStuck(
-            PartitionState partition, Optional<PartitionReport> leader, PartitionTracker tracker, Now now) {
-        long progress = leader.stream()
-                .flatMap(report -> partition.learners().stream().flatMap(learner -> progress(report, learner).stream()))
+    /** Returns the progress of the learners that the leader has reported. */
+    private static List<PeerProgress> learners(PartitionState partition, PartitionTracker tracker) {
+        return partition.learners().stream()
+                .flatMap(learner -> progress(partition, tracker, learner).stream())
+                .toList();
+    }
+
+    private static boolean isStuck(PartitionState partition, PartitionTracker tracker, Now now) {
+        long progress = learners(partition, tracker).stream()
                 .mapToLong(peer -> peer.matchIndex() + peer.snapshotPercent())
                 .sum();
         if (progress != tracker.progress) {

@@ -7,6 +7,7 @@ import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
+import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
 import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
@@ -45,8 +46,8 @@ public final class ClusterState {
     private Optional<UUID> cluster = Optional.empty();
     private Optional<ClusterSettings> settings = Optional.empty();
     private final SortedMap<String, RegisteredWorker> workers = new TreeMap<>();
-    private final SortedMap<Member, Long> incarnations = new TreeMap<>(Members.ORDER);
-    private final SortedMap<Member, Watermark> watermarks = new TreeMap<>(Members.ORDER);
+    private final SortedMap<Member, Long> incarnations = new TreeMap<>();
+    private final SortedMap<Member, Watermark> watermarks = new TreeMap<>();
     private final SortedMap<Integer, PartitionState> partitions = new TreeMap<>();
     private long mapVersion;
     private int level = FeatureLevel.FIRST;
@@ -129,6 +130,17 @@ public final class ClusterState {
     /** Returns the registered workers by ID. */
     public SortedMap<String, RegisteredWorker> workers() {
         return Collections.unmodifiableSortedMap(workers);
+    }
+
+    public SortedMap<String, WorkerAddress> addresses() {
+        SortedMap<String, WorkerAddress> addresses = new TreeMap<>();
+        workers.forEach((id, worker) -> addresses.put(id, worker.address()));
+        return addresses;
+    }
+
+    /** Whether the number is that of one of the cluster's partitions. */
+    public boolean isPartition(int number) {
+        return number >= 0 && number < settings.map(ClusterSettings::partitions).orElse(0);
     }
 
     public Optional<RegisteredWorker> worker(String id) {
@@ -355,10 +367,9 @@ public final class ClusterState {
     private void start(TermsStarted.Start start, StateChanges changes) {
         int number = start.partition();
         Optional<PartitionState> before = partition(number);
-        boolean exists =
-                settings.map(all -> number >= 0 && number < all.partitions()).orElse(false);
+
         long greatest = before.map(PartitionState::term).orElse(0L);
-        if (!exists || start.previousTerm() != greatest || start.term() <= greatest) {
+        if (!isPartition(number) || start.previousTerm() != greatest || start.term() <= greatest) {
             return;
         }
         PartitionState next = before.map(state -> state.startTerm(start.term(), start.configuration()))

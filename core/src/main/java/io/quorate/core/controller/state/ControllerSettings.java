@@ -74,9 +74,4 @@ public record ControllerSettings(
                 .map(value -> name + " is " + value + " on this controller but " + stored
                         + " in the cluster: unset it, or " + change);
     }
-
-    public static ControllerSettings defaults(String id) {
-        return new ControllerSettings(
-                id, Optional.empty(), Optional.empty(), Optional.empty(), 0, 200, 6_000, 2_000, 2, "");
-    }
 }

@@ -223,11 +223,7 @@ final class MetadataLayouts {
                     f.fieldIf(level >= AccessRulesCodec.LEVEL, WORKER_IDS, Contents::drained, List.of()),
                     f.fieldIf(level >= Salvaged.LEVEL, list(MAX_SALVAGES, SALVAGE), Contents::salvages, List.of()),
                     f.fieldIf(level >= BackupState.LEVEL, BackupCodecV1.STATE, Contents::backup, BackupState.NONE),
-                    f.fieldIf(
-                            level >= FeatureLevel.V0_3,
-                            byMember(WATERMARK),
-                            Contents::watermarks,
-                            new TreeMap<>(Members.ORDER)));
+                    f.fieldIf(level >= FeatureLevel.V0_3, byMember(WATERMARK), Contents::watermarks, new TreeMap<>()));
         });
     }
 
@@ -236,6 +232,6 @@ final class MetadataLayouts {
     }
 
     private static <T> Codec<SortedMap<Member, T>> byMember(Codec<T> value) {
-        return map(MemberTable.MAX_MEMBERS, MEMBER, value, () -> new TreeMap<>(Members.ORDER));
+        return map(MemberTable.MAX_MEMBERS, MEMBER, value, TreeMap::new);
     }
 }

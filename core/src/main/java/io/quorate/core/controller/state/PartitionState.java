@@ -95,11 +95,25 @@ public record PartitionState(
 
     /** Returns the oldest retained configuration, under which writes may still be accepted. */
     public Configuration effectiveConfiguration() {
+        return ledConfigurations().stream().findFirst().orElse(configuration);
+    }
+
+    /** Returns the retained configurations that had a leader, oldest first. */
+    public List<Configuration> ledConfigurations() {
         return retained.stream()
                 .filter(RetainedConfiguration::hadLeader)
                 .map(RetainedConfiguration::configuration)
-                .findFirst()
-                .orElse(configuration);
+                .toList();
+    }
+
+    /** Returns the configuration that the partition will have after its current move. */
+    public Configuration targetConfiguration() {
+        return move.map(Move::target).orElse(configuration);
+    }
+
+    /** Returns the leader of the current term, once one is elected. */
+    public Optional<Member> leader() {
+        return elected.map(ElectedLeader::leader);
     }
 
     /** Whether the member was elected in the current term. */
@@ -134,8 +148,7 @@ public record PartitionState(
 
     /** Returns the members to which a fence of {@code term} is sent. */
     public SortedSet<Member> fenceTargets() {
-        SortedSet<Member> members = new TreeSet<>(Members.ORDER);
-        members.addAll(configuration.members());
+        SortedSet<Member> members = new TreeSet<>(configuration.members());
         retained.forEach(each -> members.addAll(each.configuration().members()));
         return members;
     }

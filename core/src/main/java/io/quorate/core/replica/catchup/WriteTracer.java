@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Traces the writes whose clients asked for an explanation, and attaches the per-replica timings to the response.
@@ -68,9 +69,7 @@ public final class WriteTracer {
     }
 
     public void acknowledged(Progress progress, long index) {
-        traces.values().stream()
-                .filter(trace -> trace.isUpTo(index))
-                .forEach(trace -> trace.acknowledged(progress.member, context.nanos()));
+        upTo(index).forEach(trace -> trace.acknowledged(progress.member, context.nanos()));
     }
 
     public void traced(Progress progress, Replication.Traced reply) {
@@ -82,15 +81,11 @@ public final class WriteTracer {
 
     /** Records that the leader's own log is durable up to the index. */
     public void durable(long index) {
-        traces.values().stream()
-                .filter(trace -> trace.isUpTo(index))
-                .forEach(trace -> trace.acknowledged(context.self, context.nanos()));
+        upTo(index).forEach(trace -> trace.acknowledged(context.self, context.nanos()));
     }
 
     public void committed(long index) {
-        traces.values().stream()
-                .filter(trace -> trace.isUpTo(index))
-                .forEach(trace -> trace.committed(context.nanos()));
+        upTo(index).forEach(trace -> trace.committed(context.nanos()));
     }
 
     public void respond(Origin origin, Outcome outcome) {
@@ -117,6 +112,10 @@ public final class WriteTracer {
                 trace.outcome().ifPresent(applied -> replica.responder().written(origin, applied));
             }
         });
+    }
+
+    private Stream<WriteTrace> upTo(long index) {
+        return traces.values().stream().filter(trace -> trace.isUpTo(index));
     }
 
     private void respondToComplete() {

@@ -96,13 +96,9 @@ public final class ConsistencyCheck {
 
     /** On a follower: requests a snapshot if the digests differ. */
     void requestRepair() {
-        if (!awaitsRepair()) {
-            return;
+        if (awaitsRepair()) {
+            follower.requestRepair(digestIndex);
         }
-        follower.leader()
-                .ifPresent(member -> context.emit(new Effect.SendRequest(
-                        member.worker(),
-                        new Replication.RepairRequest(replica.partition, replica.term(), member, digestIndex))));
     }
 
     /** Whether the follower is waiting for a snapshot because the digests differ. */

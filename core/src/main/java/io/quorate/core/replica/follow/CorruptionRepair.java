@@ -1,7 +1,6 @@
 package io.quorate.core.replica.follow;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.core.message.Replication;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -49,14 +48,7 @@ public final class CorruptionRepair {
                 && follower.leader().isPresent();
         if (due) {
             notBeforeNanos = context.nanos() + RETRY_NANOS;
-            follower.leader()
-                    .ifPresent(leader -> context.emit(new Effect.SendRequest(
-                            leader.worker(),
-                            new Replication.RepairRequest(
-                                    replica.partition,
-                                    replica.term(),
-                                    leader,
-                                    replica.table().applied().index()))));
+            follower.requestRepair(replica.table().applied().index());
         }
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + RETRY_NANOS / 10));
     }

@@ -74,8 +74,7 @@ public final class Fencing {
         if (!replica.termIsDurable() || replica.isInstalling()) {
             return true;
         }
-        boolean released = releasedTerm >= promisedTerm;
-        if (!released && context.nanos() < promisedUntilNanos) {
+        if (hasPromised()) {
             context.wakeBy(promisedUntilNanos);
             return true;
         }

@@ -171,6 +171,14 @@ public final class Follower {
         reply(new Replication.LeaseGranted(replica.partition, request.term(), context.self, request.sentNanos()));
     }
 
+    /** Asks the leader, if one is known, for a snapshot that replaces the state at this index. */
+    void requestRepair(long index) {
+        if (leader != null) {
+            context.emit(new Effect.SendRequest(
+                    leader.worker(), new Replication.RepairRequest(replica.partition, replica.term(), leader, index)));
+        }
+    }
+
     void reply(Replication.Reply reply) {
         if (leader != null) {
             context.emit(new Effect.SendReply(leader.worker(), reply));

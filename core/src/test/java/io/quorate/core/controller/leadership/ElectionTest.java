@@ -12,7 +12,7 @@ import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.DefaultSettings;
 import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataCommand;
@@ -43,7 +43,7 @@ class ElectionTest {
     private static final Now START = new Now(1_000_000_000L, 0);
 
     private final ClusterState state = new ClusterState();
-    private final Workers workers = new Workers(ControllerSettings.defaults("c1"), state, Map.of(), START);
+    private final Workers workers = new Workers(DefaultSettings.CONTROLLER, state, Map.of(), START);
     private final Election election = new Election(state, workers, ControllerRules.STANDARD);
     private final PartitionTracker watch = new PartitionTracker(0);
     private Now now = START;

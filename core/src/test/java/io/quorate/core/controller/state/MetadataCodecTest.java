@@ -179,7 +179,7 @@ class MetadataCodecTest {
     @Test
     void theBytesOfVersionFiveNeverChange() {
         RegisteredWorker copy = new RegisteredWorker("w2", B.disk(), 9, new WorkerAddress("http://h:1", "h:2"), "");
-        SortedMap<Member, Watermark> watermarks = new TreeMap<>(Members.ORDER);
+        SortedMap<Member, Watermark> watermarks = new TreeMap<>();
         watermarks.putAll(Map.of(A, new Watermark(9, 300), B, new Watermark(8, 200)));
         MetadataCommand command = new MetadataCommand(
                 8,
