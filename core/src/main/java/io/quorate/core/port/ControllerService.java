@@ -9,6 +9,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -190,7 +191,7 @@ public interface ControllerService {
             Optional<UUID> cluster,
             int workersUp,
             int workersRegistered,
-            java.util.SequencedMap<String, Boolean> checks,
+            SequencedMap<String, Boolean> checks,
             Software software,
             int clusterLevel,
             SortedMap<String, Software> controllers,

@@ -14,6 +14,8 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** The worker's interface to its HTTP and Redis servers. Calls and callbacks run on the worker's event loop. */
@@ -50,7 +52,7 @@ public interface WorkerService {
     WorkerStatus status();
 
     /** The checks of {@code /rolloutz} by name: a rolling upgrade may continue when all of them pass. */
-    default java.util.SequencedMap<String, Boolean> rolloutChecks() {
+    default SequencedMap<String, Boolean> rolloutChecks() {
         return status().checks();
     }
 
@@ -89,12 +91,12 @@ public interface WorkerService {
      */
     record WorkerStatus(
             String worker,
-            Optional<java.util.UUID> cluster,
+            Optional<UUID> cluster,
             long incarnation,
             int partitionsHeld,
             int partitionsLed,
             boolean draining,
-            java.util.SequencedMap<String, Boolean> checks,
+            SequencedMap<String, Boolean> checks,
             Software software) {
         /** Whether every check passes. */
         public boolean ready() {

@@ -5,16 +5,17 @@ import static io.quorate.core.wire.Codecs.UUID128;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import io.quorate.core.Checksums;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -117,7 +118,7 @@ public final class WatchPosition {
         writer.u8(VERSION);
         writer.u8(isLong ? DEFLATED : PLAIN);
         writer.raw(Bytes.wrap(isLong ? deflated(body) : body));
-        writer.fixed32(checksum(writer.toArray()));
+        writer.fixed32(Checksums.crc32c(writer.asBuffer()));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(writer.toArray());
     }
 
@@ -166,8 +167,7 @@ public final class WatchPosition {
             if (end < 2 || decoded[0] != VERSION) {
                 return Optional.empty();
             }
-            int checksum = new ByteReader(Bytes.copyOf(decoded, end, CHECKSUM_BYTES)).fixed32();
-            if (checksum != checksum(Arrays.copyOf(decoded, end))) {
+            if (ByteBuffer.wrap(decoded).getInt(end) != Checksums.crc32c(ByteBuffer.wrap(decoded, 0, end))) {
                 return Optional.empty();
             }
             byte[] body = Arrays.copyOfRange(decoded, 2, end);
@@ -200,11 +200,5 @@ public final class WatchPosition {
             }
             return Arrays.copyOf(target, length);
         }
-    }
-
-    private static int checksum(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
     }
 }

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -81,15 +81,11 @@ public final class ControllerRecovery {
     }
 
     private void readSnapshot(MetadataLog.Listener listener) throws IOException {
-        TreeMap<Long, Path> files = new TreeMap<>();
-        for (Path file : SnapshotFiles.list(in(MetadataDirectory.STORAGE, SNAPSHOTS))) {
-            Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
-            if (name.matches()) {
-                files.put(Long.parseLong(name.group(2)), file);
-            }
-        }
-        if (!files.isEmpty()) {
-            Snapshot snapshot = SnapshotFiles.read(files.lastEntry().getValue());
+        Map.Entry<Long, Path> newest = SnapshotFiles.byIndex(
+                        SnapshotFiles.list(in(MetadataDirectory.STORAGE, SNAPSHOTS)))
+                .lastEntry();
+        if (newest != null) {
+            Snapshot snapshot = SnapshotFiles.read(newest.getValue());
             epoch = snapshot.epoch();
             index = snapshot.index();
             listener.restored(index, snapshot.state());

@@ -57,16 +57,35 @@ final class GroupMember {
     private @Nullable ObservedLeader observed;
 
     private GroupMember(
-            String controllerId,
-            RaftGroupId groupId,
-            ClientId clientId,
-            RaftServer server,
-            ControllerAddresses addresses) {
-        this.controllerId = controllerId;
-        this.groupId = groupId;
+            MetadataLogSettings settings,
+            GroupTls tls,
+            MetadataDirectory directory,
+            StateMachine stateMachine,
+            ClientId clientId)
+            throws IOException, InterruptedException {
+        RaftGroup group = groupOf(settings.groupName(), directory.isReconfigured() ? List.of() : settings.peers());
+        RaftProperties properties = RatisSettings.of(settings, directory.storage(), directory.isReconfigured());
+        this.controllerId = settings.controllerId();
+        this.groupId = group.getGroupId();
         this.clientId = clientId;
-        this.server = server;
-        this.addresses = addresses;
+        this.addresses = new ControllerAddresses(settings);
+        this.server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(settings.controllerId()))
+                .setGroup(group)
+                .setStateMachineRegistry(_ -> {
+                    RatisSettings.forDivision(properties);
+                    return stateMachine;
+                })
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setProperties(properties)
+                .setParameters(GroupTransport.parameters(addresses, tls, new VoteGuard(settings, directory)))
+                .build();
+        try {
+            server.start();
+        } catch (IOException | RuntimeException failed) {
+            close();
+            throw failed;
+        }
     }
 
     /**
@@ -82,7 +101,7 @@ final class GroupMember {
             ClientId clientId)
             throws IOException {
         FutureTask<GroupMember> start =
-                new FutureTask<>(() -> startServer(settings, tls, directory, stateMachine, clientId));
+                new FutureTask<>(() -> new GroupMember(settings, tls, directory, stateMachine, clientId));
         Thread.ofPlatform()
                 .daemon()
                 .name("metadata-start-" + settings.controllerId())
@@ -94,37 +113,6 @@ final class GroupMember {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("Interrupted while starting the Raft server");
-        }
-    }
-
-    private static GroupMember startServer(
-            MetadataLogSettings settings,
-            GroupTls tls,
-            MetadataDirectory directory,
-            StateMachine stateMachine,
-            ClientId clientId)
-            throws IOException, InterruptedException {
-        RaftGroup group = groupOf(settings.groupName(), directory.isReconfigured() ? List.of() : settings.peers());
-        RaftProperties properties = RatisSettings.of(settings, directory.storage(), directory.isReconfigured());
-        ControllerAddresses addresses = new ControllerAddresses(settings);
-        RaftServer server = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(settings.controllerId()))
-                .setGroup(group)
-                .setStateMachineRegistry(_ -> {
-                    RatisSettings.forDivision(properties);
-                    return stateMachine;
-                })
-                .setOption(RaftStorage.StartupOption.RECOVER)
-                .setProperties(properties)
-                .setParameters(GroupTransport.parameters(addresses, tls, new VoteGuard(settings, directory)))
-                .build();
-        GroupMember member = new GroupMember(settings.controllerId(), group.getGroupId(), clientId, server, addresses);
-        try {
-            server.start();
-            return member;
-        } catch (IOException | RuntimeException failed) {
-            member.close();
-            throw failed;
         }
     }
 

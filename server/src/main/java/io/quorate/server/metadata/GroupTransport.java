@@ -58,9 +58,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     private static final String HTTP = "quorate.http";
     private static final String HOST = "quorate.host";
     private static final String PORT = "quorate.port";
-    private static final String ADDRESSES = "quorate.whereabouts";
-    private static final String TLS = "quorate.tls";
-    private static final String GUARD = "quorate.guard";
+    private static final String FACTORY = "quorate.factory";
 
     private final RaftServer server;
     private final GroupListener listener;
@@ -74,21 +72,15 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     /** The unreachable controllers, with the last logged reason. */
     private final Map<RaftPeerId, String> unreachable = new ConcurrentHashMap<>();
 
-    private GroupTransport(
-            RaftServer server,
-            ControllerAddresses addresses,
-            GroupTls tls,
-            VoteGuard guard,
-            Map<RaftPeerId, FollowerInfo> followers,
-            GroupConnector connector) {
+    private GroupTransport(RaftServer server, Factory factory, GroupConnector connector) {
         super(server::getId, id -> new PeerProxyMap<>(id.toString(), connector::open));
         RaftProperties properties = server.getProperties();
         InetSocketAddress address =
                 new InetSocketAddress(NettyConfigKeys.Server.host(properties), NettyConfigKeys.Server.port(properties));
-        this.listener = new GroupListener(server, tls, guard, address, this::learnAddress);
-        this.guard = guard;
-        this.followers = followers;
-        this.addresses = addresses;
+        this.listener = new GroupListener(server, factory.tls(), factory.guard(), address, this::learnAddress);
+        this.guard = factory.guard();
+        this.followers = factory.followers();
+        this.addresses = factory.addresses();
         this.connector = connector;
         this.server = server;
     }
@@ -102,25 +94,16 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
 
         @Override
         public RpcFactory newFactory(Parameters parameters) {
-            return new Factory(
-                    this,
-                    parameters.getNonNull(ADDRESSES, ControllerAddresses.class),
-                    parameters.getNonNull(TLS, GroupTls.class),
-                    parameters.getNonNull(GUARD, VoteGuard.class),
-                    new ConcurrentHashMap<>());
+            return parameters.getNonNull(FACTORY, Factory.class);
         }
     }
 
     private record Factory(
-            RpcType type,
-            ControllerAddresses addresses,
-            GroupTls tls,
-            VoteGuard guard,
-            Map<RaftPeerId, FollowerInfo> followers)
+            ControllerAddresses addresses, GroupTls tls, VoteGuard guard, Map<RaftPeerId, FollowerInfo> followers)
             implements ServerFactory {
         @Override
         public RpcType getRpcType() {
-            return type;
+            return new Type();
         }
 
         @Override
@@ -131,22 +114,14 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
 
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
-            return new GroupTransport(
-                    server,
-                    addresses,
-                    tls,
-                    guard,
-                    followers,
-                    new GroupConnector(server.getProperties(), addresses, tls));
+            return new GroupTransport(server, this, new GroupConnector(server.getProperties(), addresses, tls));
         }
     }
 
     /** The parameters for building a server with this transport. */
     static Parameters parameters(ControllerAddresses addresses, GroupTls tls, VoteGuard guard) {
         Parameters parameters = new Parameters();
-        parameters.put(GUARD, guard, VoteGuard.class);
-        parameters.put(TLS, tls, GroupTls.class);
-        parameters.put(ADDRESSES, addresses, ControllerAddresses.class);
+        parameters.put(FACTORY, new Factory(addresses, tls, guard, new ConcurrentHashMap<>()), Factory.class);
         return parameters;
     }
 
@@ -173,16 +148,12 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     }
 
     private RaftRpcRequestProto withAddress(RaftRpcRequestProto header) {
-        return header.toBuilder().setSpanContext(ownAddress()).build();
-    }
-
-    private SpanContextProto ownAddress() {
         ControllerPeer self = addresses.self();
-        return SpanContextProto.newBuilder()
+        SpanContextProto.Builder address = SpanContextProto.newBuilder()
                 .putContext(HTTP, self.http())
                 .putContext(HOST, self.host())
-                .putContext(PORT, Integer.toString(self.port()))
-                .build();
+                .putContext(PORT, Integer.toString(self.port()));
+        return header.toBuilder().setSpanContext(address).build();
     }
 
     @Override

@@ -1,18 +1,17 @@
 package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.server.files.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.zip.CRC32C;
 
 /**
  * The text file that records which controller group a directory was created for.
@@ -82,10 +81,7 @@ final class PeersFile {
     }
 
     static void write(Path directory, Membership membership) throws IOException {
-        Path file = in(directory);
-        Path unfinished = file.resolveSibling(NAME + ".unfinished");
-        SnapshotFiles.writeSynced(unfinished, Bytes.utf8(encode(membership)));
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        SnapshotFiles.replace(in(directory), Bytes.utf8(encode(membership)));
         Directories.sync(directory);
     }
 
@@ -141,8 +137,6 @@ final class PeersFile {
     }
 
     private static String checksum(String text) {
-        CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return String.format("%08x", crc.getValue());
+        return String.format("%08x", Checksums.crc32c(Bytes.utf8(text).asBuffer()));
     }
 }

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -52,6 +55,18 @@ final class SnapshotFiles {
         storage.init(raftStorage);
     }
 
+    /** Returns the snapshots among these files, by the index in their names. */
+    static NavigableMap<Long, Path> byIndex(List<Path> files) {
+        NavigableMap<Long, Path> snapshots = new TreeMap<>();
+        for (Path file : files) {
+            Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+                snapshots.put(Long.parseLong(name.group(2)), file);
+            }
+        }
+        return snapshots;
+    }
+
     static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
@@ -75,7 +90,7 @@ final class SnapshotFiles {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        Directories.sync(directoryOf(file));
+        Directories.sync(file.resolveSibling("."));
         return Optional.of(snapshot);
     }
 
@@ -88,11 +103,9 @@ final class SnapshotFiles {
 
     void write(Snapshot snapshot) throws IOException {
         Path file = storage.getSnapshotFile(snapshot.epoch(), snapshot.index()).toPath();
-        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        writeSynced(unfinished, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        replace(file, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         FileInfo published = new FileInfo(file, digest(file.toFile()));
-        Directories.sync(directoryOf(file));
+        Directories.sync(file.resolveSibling("."));
         storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(published, TermIndex.valueOf(snapshot.epoch(), snapshot.index())));
     }
@@ -103,12 +116,11 @@ final class SnapshotFiles {
         return stored == null ? MD5FileUtil.computeAndSaveMd5ForFile(file) : stored;
     }
 
-    private static Path directoryOf(Path file) throws IOException {
-        Path directory = file.toAbsolutePath().getParent();
-        if (directory == null) {
-            throw new IOException(file + " has no parent directory");
-        }
-        return directory;
+    /** Replaces a file atomically. The caller must sync the directory. */
+    static void replace(Path file, Bytes content) throws IOException {
+        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
+        writeSynced(unfinished, content);
+        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Writes a file in place and syncs it. */

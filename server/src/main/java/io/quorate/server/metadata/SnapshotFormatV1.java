@@ -1,12 +1,12 @@
 package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * Version 1 of the controller snapshot file. Integers are big-endian.
@@ -37,7 +37,7 @@ final class SnapshotFormatV1 {
         out.put(MAGIC).putShort(VERSION).putLong(snapshot.epoch()).putLong(snapshot.index());
         out.putInt(snapshot.state().length());
         snapshot.state().putTo(out);
-        return out.putInt(checksum(out.array(), out.position())).array();
+        return out.putInt(Checksums.crc32c(out.slice(0, out.position()))).array();
     }
 
     /** Fails with a message that names the file if the content is not a valid snapshot. */
@@ -52,7 +52,7 @@ final class SnapshotFormatV1 {
                     + ", but this release reads version " + VERSION + "; start the release that wrote it");
         }
         int checked = file.length - CHECKSUM_BYTES;
-        if (checksum(file, checked) != in.getInt(checked)) {
+        if (Checksums.crc32c(ByteBuffer.wrap(file, 0, checked)) != in.getInt(checked)) {
             throw new IOException("Snapshot " + name + " is corrupt (checksum mismatch)");
         }
         long epoch = in.getLong();
@@ -62,11 +62,5 @@ final class SnapshotFormatV1 {
             throw new IOException("Snapshot " + name + " is corrupt (length mismatch)");
         }
         return new Snapshot(epoch, index, Bytes.copyOf(file, HEADER_BYTES, length));
-    }
-
-    private static int checksum(byte[] data, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(data, 0, length);
-        return (int) crc.getValue();
     }
 }

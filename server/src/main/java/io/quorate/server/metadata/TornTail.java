@@ -1,5 +1,6 @@
 package io.quorate.server.metadata;
 
+import io.quorate.core.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,9 +112,9 @@ final class TornTail {
         if (end < 0 || end > file.length) {
             return false;
         }
-        CRC32C crc = new CRC32C();
-        crc.update(file, offset, end - CHECKSUM_BYTES - offset);
-        return (int) crc.getValue() == ByteBuffer.wrap(file).getInt(end - CHECKSUM_BYTES);
+        int checked = end - CHECKSUM_BYTES;
+        return Checksums.crc32c(ByteBuffer.wrap(file, offset, checked - offset))
+                == ByteBuffer.wrap(file).getInt(checked);
     }
 
     /**

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
  * Completes an interrupted purge of log segments that a snapshot covers.
@@ -55,12 +54,7 @@ final class UnfinishedPurge {
     }
 
     private static long newestSnapshot(List<Path> files) {
-        return files.stream()
-                .map(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName())))
-                .filter(Matcher::matches)
-                .mapToLong(snapshot -> Long.parseLong(snapshot.group(2)))
-                .max()
-                .orElse(-1);
+        return SnapshotFiles.byIndex(files).keySet().stream().reduce(-1L, Math::max);
     }
 
     /** Returns the position of the first segment after the last gap that the snapshot covers, or 0. */

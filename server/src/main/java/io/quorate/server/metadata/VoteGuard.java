@@ -7,6 +7,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,16 +101,13 @@ final class VoteGuard {
     /** Allows voting once the log has reached the leader's commit index and an entry of the leader's own term. */
     synchronized void appended(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws IOException {
         int count = request.getEntriesCount();
-        long lastTerm = count == 0
-                ? request.getPreviousLog().getTerm()
-                : request.getEntries(count - 1).getTerm();
+        TermIndex last = count == 0
+                ? TermIndex.valueOf(request.getPreviousLog())
+                : TermIndex.valueOf(request.getEntries(count - 1));
         if (!directory.mayVote()
                 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS
-                && lastTerm == request.getLeaderTerm()
-                && (count == 0
-                                ? request.getPreviousLog().getIndex()
-                                : request.getEntries(count - 1).getIndex())
-                        >= request.getLeaderCommit()) {
+                && last.getTerm() == request.getLeaderTerm()
+                && last.getIndex() >= request.getLeaderCommit()) {
             directory.allowVoting();
             LOG.info("Controller {} has caught up with the metadata log and can now vote", id);
         }

@@ -1,10 +1,9 @@
 package io.quorate.core.controller.placement;
 
+import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,7 +24,6 @@ final class HashRing {
 
     private final int workers;
     private final List<Point> points = new ArrayList<>();
-    private final MessageDigest sha256 = sha256();
 
     HashRing(List<RegisteredWorker> workers) {
         this.workers = workers.size();
@@ -55,16 +53,7 @@ final class HashRing {
         return order;
     }
 
-    private long hash(String text) {
-        return ByteBuffer.wrap(sha256.digest(text.getBytes(StandardCharsets.UTF_8)))
-                .getLong();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+    private static long hash(String text) {
+        return ByteBuffer.wrap(Checksums.sha256(Bytes.utf8(text).asBuffer())).getLong();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
@@ -8,9 +9,7 @@ import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.MemberTable;
 import io.quorate.core.wire.WireLimits;
-import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
-import java.util.zip.CRC32C;
 
 /**
  * Encodes the commands and snapshots of the metadata log. {@link MetadataLayouts} describes the payloads.
@@ -58,7 +57,7 @@ public final class MetadataCodec {
         frame.u8(kind);
         members.writeTable(frame);
         frame.raw(payload.finish());
-        frame.fixed32(checksum(frame.asBuffer()));
+        frame.fixed32(Checksums.crc32c(frame.asBuffer()));
         return frame.toBytes();
     }
 
@@ -69,7 +68,8 @@ public final class MetadataCodec {
         }
         ByteReader in = new ByteReader(bytes.slice(0, covered));
         int version = in.version(what, FIRST_VERSION, FIRST_VERSION + FeatureLevel.CURRENT);
-        if (checksum(bytes.asBuffer().limit(covered)) != bytes.asBuffer().getInt(covered)) {
+        if (Checksums.crc32c(bytes.asBuffer().limit(covered))
+                != bytes.asBuffer().getInt(covered)) {
             throw new MalformedException(what + " is corrupt: checksum mismatch");
         }
         int found = in.u8();
@@ -79,11 +79,5 @@ public final class MetadataCodec {
         T value = layoutOfVersion.apply(version).read(in, MemberTable.readTable(in));
         in.end();
         return value;
-    }
-
-    private static int checksum(ByteBuffer covered) {
-        CRC32C crc = new CRC32C();
-        crc.update(covered);
-        return (int) crc.getValue();
     }
 }

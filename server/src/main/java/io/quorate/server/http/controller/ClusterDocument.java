@@ -1,20 +1,15 @@
 package io.quorate.server.http.controller;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.WorkerView;
-import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.MediaTypes;
 import io.quorate.server.http.exchange.ResponseJson;
-import io.vertx.core.http.HttpHeaders;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -32,11 +27,9 @@ import tools.jackson.core.JsonGenerator;
 final class ClusterDocument {
     private static final long CACHE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long SKEW_STEP_MILLIS = 500;
-    private static final int TAG_BYTES = 12;
 
     private final ControllerService service;
-    private Bytes body = Bytes.EMPTY;
-    private String etag = "";
+    private @Nullable TaggedContent cached;
     private long builtNanos;
 
     ClusterDocument(ControllerService service) {
@@ -45,27 +38,11 @@ final class ClusterDocument {
 
     void handle(Exchange exchange) {
         long now = System.nanoTime();
-        if (etag.isEmpty() || now - builtNanos > CACHE_NANOS) {
-            body = ResponseJson.object(this::write);
-            etag = etagOf(body);
+        if (cached == null || now - builtNanos > CACHE_NANOS) {
+            cached = new TaggedContent(MediaTypes.JSON, ResponseJson.object(this::write));
             builtNanos = now;
         }
-        exchange.with(HttpHeaders.ETAG, etag).with(HttpHeaders.CACHE_CONTROL, "no-cache");
-        if (EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), etag)) {
-            exchange.empty(304);
-        } else {
-            exchange.json(200, body);
-        }
-    }
-
-    static String etagOf(Bytes content) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(content.asBuffer());
-            return '"' + HexFormat.of().formatHex(digest.digest(), 0, TAG_BYTES) + '"';
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        cached.send(exchange);
     }
 
     private void write(JsonGenerator json) {
@@ -120,7 +97,7 @@ final class ClusterDocument {
             json.writeStartArray();
             json.writeNumber(partition.partition());
             json.writeNumber(partition.term());
-            json.writeNumber(position(positions, partition.leader().orElse(null)));
+            json.writeNumber(partition.leader().map(positions::get).orElse(-1));
             json.writeNumber(flag(partition.established()));
             json.writeString(partition.state());
             json.writeString(partition.detail());
@@ -136,16 +113,12 @@ final class ClusterDocument {
     private static void replica(
             JsonGenerator json, ReplicaView replica, boolean learner, Map<String, Integer> positions) {
         json.writeStartArray();
-        json.writeNumber(position(positions, replica.worker()));
+        json.writeNumber(positions.getOrDefault(replica.worker(), -1));
         json.writeNumber(flag(learner));
         json.writeNumber(replica.lag());
         json.writeNumber(flag(replica.healthy()));
         json.writeNumber(replica.snapshotPercent());
         json.writeEndArray();
-    }
-
-    private static int position(Map<String, Integer> positions, @Nullable String worker) {
-        return worker == null ? -1 : positions.getOrDefault(worker, -1);
     }
 
     private static int flag(boolean set) {

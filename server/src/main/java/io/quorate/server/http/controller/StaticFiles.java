@@ -1,13 +1,12 @@
 package io.quorate.server.http.controller;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.Routes;
-import io.vertx.core.http.HttpHeaders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -27,24 +26,21 @@ final class StaticFiles {
             "svg", "image/svg+xml",
             "txt", "text/plain; charset=utf-8");
 
-    private record StaticFile(String type, Bytes content, String tag) {}
-
-    private final Map<String, StaticFile> files = new TreeMap<>();
+    private final Map<String, TaggedContent> files = new TreeMap<>();
 
     /** Loads the files listed in {@code /ui/files.txt}. */
     StaticFiles() {
-        String list = new String(read("files.txt").toArray(), java.nio.charset.StandardCharsets.UTF_8);
+        String list = new String(read("files.txt").toArray(), StandardCharsets.UTF_8);
         list.lines().filter(name -> !name.isBlank()).forEach(name -> files.put(DIRECTORY + name, file(name)));
         files.put("/", file("index.html"));
     }
 
-    private static StaticFile file(String name) {
+    private static TaggedContent file(String name) {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (type == null) {
             throw new IllegalStateException("no media type for " + name);
         }
-        Bytes content = read(name);
-        return new StaticFile(type, content, ClusterDocument.etagOf(content));
+        return new TaggedContent(type, read(name));
     }
 
     private static Bytes read(String name) {
@@ -67,17 +63,10 @@ final class StaticFiles {
             Routes.methodNotAllowed(exchange, "GET, HEAD");
             return;
         }
-        StaticFile file = Objects.requireNonNull(files.get(exchange.path()));
-        exchange.with(HttpHeaders.ETAG, file.tag())
-                .with(HttpHeaders.CACHE_CONTROL, "no-cache")
-                .with("Content-Security-Policy", CONTENT_SECURITY_POLICY)
+        exchange.with("Content-Security-Policy", CONTENT_SECURITY_POLICY)
                 .with("Referrer-Policy", "no-referrer")
                 .with("Cross-Origin-Opener-Policy", "same-origin")
                 .with("Cross-Origin-Resource-Policy", "same-origin");
-        if (EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), file.tag())) {
-            exchange.empty(304);
-        } else {
-            exchange.end(200, file.type(), file.content());
-        }
+        Objects.requireNonNull(files.get(exchange.path())).send(exchange);
     }
 }

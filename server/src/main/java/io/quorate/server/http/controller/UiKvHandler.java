@@ -74,7 +74,10 @@ final class UiKvHandler {
     }
 
     private void send(Exchange exchange, String target, Bytes body, List<WorkerView> workers) {
-        new WorkerProxy(exchange, workers, worker -> request(exchange, worker, target, body), upstream::send).forward();
+        WorkerProxy.forward(
+                exchange,
+                workers,
+                (worker, callback) -> upstream.send(request(exchange, worker, target, body), callback));
     }
 
     private static String forwardedQuery(Query query) {

@@ -44,12 +44,10 @@ final class UiWatchHandler {
         RequestKeys.prefix(exchange.query(WatchHandler.PARAMETERS));
         List<WorkerView> workers = new ArrayList<>(UiKvHandler.candidates(service, Optional.empty()));
         Collections.rotate(workers, rotation--);
-        new WorkerProxy(
-                        exchange,
-                        workers,
-                        worker -> request(exchange, worker),
-                        (request, callback) -> streams.forward(exchange, request, callback))
-                .forward();
+        WorkerProxy.forward(
+                exchange,
+                workers,
+                (worker, callback) -> streams.forward(exchange, request(exchange, worker), callback));
     }
 
     private NodeHttpClient.Request request(Exchange exchange, WorkerView worker) {

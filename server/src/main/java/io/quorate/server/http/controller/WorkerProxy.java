@@ -10,38 +10,22 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Forwards a request to the first reachable worker. Once sent, a request is never retried on another worker. */
 final class WorkerProxy {
     /** The response header that identifies the chosen worker. */
     static final CharSequence WORKER_HEADER = HttpHeaders.createOptimized("Quorate-Asked");
 
-    private final Exchange exchange;
-    private final List<WorkerView> workers;
-    private final Function<WorkerView, NodeHttpClient.Request> request;
-    private final BiConsumer<NodeHttpClient.Request, Consumer<NodeHttpClient.Result>> sender;
+    private WorkerProxy() {}
 
     /** @param workers the candidates in order of preference; not empty */
-    WorkerProxy(
+    static void forward(
             Exchange exchange,
             List<WorkerView> workers,
-            Function<WorkerView, NodeHttpClient.Request> request,
-            BiConsumer<NodeHttpClient.Request, Consumer<NodeHttpClient.Result>> sender) {
-        this.exchange = exchange;
-        this.workers = List.copyOf(workers);
-        this.request = request;
-        this.sender = sender;
-    }
-
-    void forward() {
-        forward(0);
-    }
-
-    private void forward(int index) {
-        WorkerView worker = workers.get(index);
+            BiConsumer<WorkerView, Consumer<NodeHttpClient.Result>> sender) {
+        WorkerView worker = workers.getFirst();
         exchange.with(WORKER_HEADER, worker.worker());
-        sender.accept(request.apply(worker), exchange.guarded(response -> {
+        sender.accept(worker, exchange.guarded(response -> {
             switch (response) {
                 case NodeHttpClient.Result.Response received -> ProxyResponse.send(exchange, received);
                 case NodeHttpClient.Result.Lost(String detail) ->
@@ -52,8 +36,8 @@ final class WorkerProxy {
                             exchange.method().equals("GET") ? Problems.NOT_APPLIED : Problems.UNKNOWN,
                             json -> {});
                 case NodeHttpClient.Result.NotSent(String detail) -> {
-                    if (index + 1 < workers.size()) {
-                        forward(index + 1);
+                    if (workers.size() > 1) {
+                        forward(exchange, workers.subList(1, workers.size()), sender);
                     } else {
                         exchange.reject(ProblemException.of(Problem.NOT_READY, unreachable(worker, detail)));
                     }

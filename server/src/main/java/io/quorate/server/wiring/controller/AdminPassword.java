@@ -12,7 +12,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,10 +59,7 @@ final class AdminPassword {
         service.hash(
                 password,
                 hash -> service.access(
-                        rules -> rules.withRole(
-                                        AccessRules.ADMIN,
-                                        Objects.requireNonNull(
-                                                AccessRules.NONE.roles().get(AccessRules.ADMIN)))
+                        rules -> rules.withRole(AccessRules.ADMIN, AccessRules.ALL_GRANTS)
                                 .withUser(AccessRules.ADMIN, new User(hash, List.of(AccessRules.ADMIN))),
                         this::completed));
     }

@@ -8,6 +8,7 @@ import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerEffect;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog;
+import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.AdminRequest;
@@ -147,9 +148,9 @@ final class ControllerLoop {
         }
     }
 
-    long heartbeat(Consumer<HeartbeatResponse> callback) {
+    void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
         heartbeats.put(++lastRequestId, callback);
-        return lastRequestId;
+        input(new ControllerInput.HeartbeatArrived(lastRequestId, heartbeat));
     }
 
     /** The callback runs as a separate task, because it may submit another request and the core is not reentrant. */
@@ -168,28 +169,25 @@ final class ControllerLoop {
             }
             case ControllerEffect.RequestHeartbeats request ->
                 request.workers().forEach(worker -> send(worker, controllers.get()));
-            case ControllerEffect.HeartbeatReply response -> {
-                Consumer<HeartbeatResponse> waiting = heartbeats.remove(response.requestId());
-                if (waiting != null) {
-                    waiting.accept(response.answer());
-                }
-            }
-            case ControllerEffect.AdminReply response -> {
-                Consumer<Optional<String>> waiting = adminRequests.remove(response.requestId());
-                if (waiting != null) {
-                    waiting.accept(response.problem());
-                }
-            }
+            case ControllerEffect.HeartbeatReply reply ->
+                complete(heartbeats.remove(reply.requestId()), reply.answer());
+            case ControllerEffect.AdminReply reply ->
+                complete(adminRequests.remove(reply.requestId()), reply.problem());
             case ControllerEffect.Connect connect -> connect(connect);
             case ControllerEffect.SettingsConflict conflict -> onFatalError.accept(conflict.line());
             case ControllerEffect.Log entry -> log(entry);
         }
     }
 
+    private static <T> void complete(@Nullable Consumer<T> callback, T result) {
+        if (callback != null) {
+            callback.accept(result);
+        }
+    }
+
     private void propose(ControllerEffect.Propose propose) {
-        MetadataLog log = metadata;
-        if (log != null) {
-            log.propose(
+        if (metadata != null) {
+            metadata.propose(
                     propose.command(),
                     outcome -> post(new ControllerInput.ProposalCompleted(propose.proposal(), outcome)));
         }

@@ -44,6 +44,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -269,7 +270,7 @@ public final class ControllerNode {
                                     + failure.getMessage()));
             metadata = log;
             context.runOnContext(_ -> {
-                loop.start(log, java.util.Objects.requireNonNull(links), group::addresses);
+                loop.start(log, Objects.requireNonNull(links), group::addresses);
                 probeTimer = vertx.setPeriodic(FIRST_PROBE_MILLIS, PROBE_INTERVAL_MILLIS, _ -> {
                     probeControllers();
                     if (log.caughtUp()) {
@@ -307,8 +308,7 @@ public final class ControllerNode {
     /** Probes the other controllers for their releases, which determine the feature level. */
     private void probeControllers() {
         if (loop.core().active()) {
-            adminPassword.ifPresent(
-                    password -> password.createAdministrator(java.util.Objects.requireNonNull(service)));
+            adminPassword.ifPresent(password -> password.createAdministrator(Objects.requireNonNull(service)));
             group.refresh();
         }
     }

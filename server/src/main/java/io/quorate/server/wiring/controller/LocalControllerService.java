@@ -4,7 +4,6 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
-import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
@@ -54,19 +53,15 @@ final class LocalControllerService implements ControllerService {
         this.software = software;
         this.accessChanges = new AccessChangeQueue(
                 this::access, (rules, callback) -> submit(new AdminRequest.SetAccess(rules), callback));
-        this.idleWorkers = new IdleHeartbeats(this::accept, loop::send);
+        this.idleWorkers = new IdleHeartbeats(loop::heartbeat, loop::send);
     }
 
     @Override
     public void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
-        accept(heartbeat, response -> {
+        loop.heartbeat(heartbeat, response -> {
             callback.accept(response);
             idleWorkers.record(heartbeat, response);
         });
-    }
-
-    private void accept(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
-        loop.input(new ControllerInput.HeartbeatArrived(loop.heartbeat(callback), heartbeat));
     }
 
     /** Handles the compact heartbeat of a quiesced worker. */
