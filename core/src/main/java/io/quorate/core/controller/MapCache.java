@@ -30,7 +30,6 @@ final class MapCache {
     private ClusterMap build() {
         SortedMap<Integer, PartitionRoute> routes = new TreeMap<>();
         state.partitions().forEach((number, partition) -> routes.put(number, route(partition)));
-
         SortedMap<String, String> regions = new TreeMap<>();
         if (state.level() >= ClusterMap.REGIONS_LEVEL) {
             state.workers().forEach((id, worker) -> regions.put(id, Zones.region(worker.zone())));

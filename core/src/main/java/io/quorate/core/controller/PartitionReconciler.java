@@ -56,7 +56,6 @@ final class PartitionReconciler {
         this.leaderMonitor = new LeaderMonitor(state, workers, election);
         this.replacement = new Replacement(state, workers, index, rules);
         this.planner = new DirectivePlanner(workers);
-
         int unestablished = index.unestablished().cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));
     }
@@ -70,7 +69,7 @@ final class PartitionReconciler {
     }
 
     PartitionTracker tracker(int partition) {
-        return trackers.computeIfAbsent(partition, PartitionTracker::new);
+        return trackers.computeIfAbsent(partition, _ -> new PartitionTracker());
     }
 
     void markDirty(int partition) {

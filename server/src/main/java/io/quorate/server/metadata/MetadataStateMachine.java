@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -97,7 +98,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         Optional<Snapshot> newest = snapshots.newest();
         if (newest.isPresent()) {
             Snapshot snapshot = newest.get();
-            callListener(() -> listener.restored(snapshot.index(), snapshot.state()));
+            listenerThread.call(Executors.callable(() -> listener.restored(snapshot.index(), snapshot.state())));
             setLastAppliedTermIndex(TermIndex.valueOf(snapshot.epoch(), snapshot.index()));
         }
     }
@@ -158,17 +159,10 @@ final class MetadataStateMachine extends BaseStateMachine {
         LogEntryProto entry = transaction.getLogEntry();
         Bytes command = Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
         if (!command.isEmpty()) {
-            callListener(() -> listener.applied(entry.getIndex(), entry.getTerm(), command));
+            listenerThread.call(Executors.callable(() -> listener.applied(entry.getIndex(), entry.getTerm(), command)));
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         return CompletableFuture.completedFuture(Message.EMPTY);
-    }
-
-    private void callListener(Runnable call) {
-        listenerThread.call(() -> {
-            call.run();
-            return true;
-        });
     }
 
     /** Called just before {@link #notifyLeaderReady}, on the same thread, with the new leader's first entry. */

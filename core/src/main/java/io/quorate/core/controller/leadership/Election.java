@@ -38,9 +38,6 @@ public final class Election {
 
     private static final int PARTITIONS_PER_PREFERENCE = 256;
 
-    /** The minimum interval between optional term changes of a partition. */
-    static final long MIN_TERM_MILLIS = 2_000;
-
     private final ClusterState state;
     private final Workers workers;
     private final ControllerRules rules;
@@ -154,12 +151,13 @@ public final class Election {
                 .or(() -> candidates.stream().findFirst());
     }
 
-    /** Starts a term with an older configuration if only that one can commit. */
-    private void revertIfUnviable(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
-        if (now.hasElapsed(tracker.termSinceNanos, MIN_TERM_MILLIS)) {
-            fallbackConfiguration(partition)
-                    .ifPresent(next -> batch.startTerm(partition, 0, next, "the new replicas are unavailable"));
-        }
+    /** Starts a term with an older configuration if only that one can commit; returns whether it did. */
+    boolean revertIfUnviable(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        Optional<Configuration> fallback =
+                tracker.termIsOldEnough(now) ? fallbackConfiguration(partition) : Optional.empty();
+        fallback.ifPresent(
+                next -> batch.startTerm(partition, tracker.termOnDisk, next, "the new replicas are unavailable"));
+        return fallback.isPresent();
     }
 
     /** Returns a retained configuration that can commit, if the current one cannot. */

@@ -58,7 +58,7 @@ public final class LeaderMonitor {
             batch.establish(partition);
             return true;
         }
-        return abort(partition, tracker, now, batch);
+        return election.revertIfUnviable(partition, tracker, now, batch);
     }
 
     /** Returns why the leader definitely no longer leads. */
@@ -87,13 +87,13 @@ public final class LeaderMonitor {
         }
         if (worker.draining || worker.diskLow) {
             return Optional.of(worker.id + (worker.draining ? " is shutting down" : " is low on disk space"))
-                    .filter(reason -> termIsOldEnough(tracker, now)
+                    .filter(reason -> tracker.termIsOldEnough(now)
                             && othersCanCommit(partition, leader)
                             && anotherCanLead(partition, leader));
         }
         if (workers.drained(leader)) {
             return Optional.of(worker.id + " is drained")
-                    .filter(reason -> termIsOldEnough(tracker, now)
+                    .filter(reason -> tracker.termIsOldEnough(now)
                             && workers.canCommit(partition.configuration())
                             && anotherCanLead(partition, leader));
         }
@@ -161,19 +161,6 @@ public final class LeaderMonitor {
         return configuration.members().stream()
                 .filter(member -> !member.equals(leader) && workers.alive(member))
                 .count();
-    }
-
-    /** Reverts to the previous replicas if the new ones are lost before their term is established. */
-    private boolean abort(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
-        Optional<Configuration> fallback =
-                termIsOldEnough(tracker, now) ? election.fallbackConfiguration(partition) : Optional.empty();
-        fallback.ifPresent(
-                next -> batch.startTerm(partition, tracker.termOnDisk, next, "the new replicas are unavailable"));
-        return fallback.isPresent();
-    }
-
-    private static boolean termIsOldEnough(PartitionTracker tracker, Now now) {
-        return now.hasElapsed(tracker.termSinceNanos, Election.MIN_TERM_MILLIS);
     }
 
     /** Returns how long an elected leader has to start leading, given the number of concurrent elections. */

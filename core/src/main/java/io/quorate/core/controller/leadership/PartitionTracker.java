@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** The active controller's soft state for one partition. It is rebuilt from reports after a controller failover. */
 public final class PartitionTracker {
-    final int partition;
+    /** The minimum interval between optional term changes of a partition. */
+    private static final long MIN_TERM_MILLIS = 2_000;
 
     /** The last report from each worker's current incarnation. */
     public final SortedMap<String, PartitionReport> reports = new TreeMap<>();
@@ -70,10 +71,6 @@ public final class PartitionTracker {
     /** When the partition is revisited even without an event. */
     public long recheckAtNanos;
 
-    public PartitionTracker(int partition) {
-        this.partition = partition;
-    }
-
     /**
      * Adopts a newly committed state.
      *
@@ -117,6 +114,10 @@ public final class PartitionTracker {
 
     public Optional<PeerProgress> peer(PartitionState state, Member member) {
         return peers(state).filter(peer -> peer.member().equals(member)).findFirst();
+    }
+
+    boolean termIsOldEnough(Now now) {
+        return now.hasElapsed(termSinceNanos, MIN_TERM_MILLIS);
     }
 
     /** Whether the member reports unreadable state. */

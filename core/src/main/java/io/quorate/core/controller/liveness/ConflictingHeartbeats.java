@@ -1,6 +1,7 @@
 package io.quorate.core.controller.liveness;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class ConflictingHeartbeats {
 
     private static final int MAX_PROCESSES = 256;
 
-    private record Process(String worker, UUID disk, long incarnation, String http, String peer) {}
+    private record Process(String worker, UUID disk, long incarnation, WorkerAddress address) {}
 
     private record Run(long sequence, int length, long firstNanos) {}
 
@@ -63,11 +64,6 @@ final class ConflictingHeartbeats {
     }
 
     private static Process process(Heartbeat heartbeat) {
-        return new Process(
-                heartbeat.worker(),
-                heartbeat.disk(),
-                heartbeat.incarnation(),
-                heartbeat.address().http(),
-                heartbeat.address().peer());
+        return new Process(heartbeat.worker(), heartbeat.disk(), heartbeat.incarnation(), heartbeat.address());
     }
 }

@@ -38,7 +38,6 @@ final class HashRing {
     /** Returns the workers' list indexes in ring order, starting at the partition's point. */
     int[] from(int partition) {
         int[] order = new int[workers];
-
         int found = Collections.binarySearch(points, new Point(hash("partition " + partition), -1), ORDER);
         int start = found >= 0 ? found : -found - 1;
         boolean[] seen = new boolean[workers];

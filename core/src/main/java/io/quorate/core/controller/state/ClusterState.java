@@ -367,7 +367,6 @@ public final class ClusterState {
     private void start(TermsStarted.Start start, StateChanges changes) {
         int number = start.partition();
         Optional<PartitionState> before = partition(number);
-
         long greatest = before.map(PartitionState::term).orElse(0L);
         if (!isPartition(number) || start.previousTerm() != greatest || start.term() <= greatest) {
             return;

@@ -1,13 +1,11 @@
 package io.quorate.core.replica.follow;
 
-import io.quorate.core.cluster.Member;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +31,9 @@ public final class ConsistencyCheck {
         this.follower = follower;
     }
 
-    /** On a follower: requests a check; returns false if there is no leader. */
-    public boolean start(long comparison) {
-        Optional<Member> leader = follower.leader();
-        leader.ifPresent(member -> {
+    /** On a follower: requests a check from its leader, if one is known. */
+    public void start(long comparison) {
+        follower.leader().ifPresent(member -> {
             activeCheck = comparison;
             ownDigest = null;
             leaderDigest = null;
@@ -44,7 +41,6 @@ public final class ConsistencyCheck {
                     member.worker(),
                     new Replication.ChecksumRequest(replica.partition, replica.term(), member, comparison)));
         });
-        return leader.isPresent();
     }
 
     /** On a leader: records which worker gets the digest. */

@@ -66,17 +66,14 @@ public final class Fencing {
         waitingController = null;
     }
 
-    /** Replies to the pending fence if that is safe; returns whether it is still pending. */
-    public boolean poll() {
-        if (waitingController == null) {
-            return false;
-        }
-        if (!replica.termIsDurable() || replica.isInstalling()) {
-            return true;
+    /** Replies to the pending fence, if there is one and replying is safe. */
+    public void poll() {
+        if (waitingController == null || !replica.termIsDurable() || replica.isInstalling()) {
+            return;
         }
         if (hasPromised()) {
             context.wakeBy(promisedUntilNanos);
-            return true;
+            return;
         }
         context.emit(new Effect.ReplyToController(
                 waitingController,
@@ -87,6 +84,5 @@ public final class Fencing {
                         context.incarnation,
                         replica.log().durable())));
         waitingController = null;
-        return false;
     }
 }

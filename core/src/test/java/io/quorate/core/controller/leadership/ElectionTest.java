@@ -45,7 +45,7 @@ class ElectionTest {
     private final ClusterState state = new ClusterState();
     private final Workers workers = new Workers(DefaultSettings.CONTROLLER, state, Map.of(), START);
     private final Election election = new Election(state, workers, ControllerRules.STANDARD);
-    private final PartitionTracker watch = new PartitionTracker(0);
+    private final PartitionTracker tracker = new PartitionTracker();
     private Now now = START;
 
     @BeforeEach
@@ -138,7 +138,7 @@ class ElectionTest {
     @Test
     void theLastLeadersReplyFromAnotherDiskDoesNotCount() {
         start(ABC);
-        watch.fenced.put(NEW_A, new LogPosition(1, 10));
+        tracker.fenced.put(NEW_A, new LogPosition(1, 10));
 
         assertThat(decide().isEmpty()).isTrue();
     }
@@ -202,16 +202,16 @@ class ElectionTest {
         ClusterState fresh = new ClusterState();
         PartitionState first = apply(fresh, started(0, 1, ABC)).partition(0).orElseThrow();
 
-        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, watch.fenced.keySet(), member -> false))
+        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, tracker.fenced.keySet(), member -> false))
                 .isFalse();
         answered(A, 0, 0);
-        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, watch.fenced.keySet(), member -> false))
+        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, tracker.fenced.keySet(), member -> false))
                 .isFalse();
         answered(B, 0, 0);
-        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, watch.fenced.keySet(), member -> false))
+        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, tracker.fenced.keySet(), member -> false))
                 .isTrue();
-        watch.fenced.remove(B);
-        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, watch.fenced.keySet(), B::equals))
+        tracker.fenced.remove(B);
+        assertThat(ControllerRules.STANDARD.fenceIsComplete(first, tracker.fenced.keySet(), B::equals))
                 .isTrue();
     }
 
@@ -246,7 +246,7 @@ class ElectionTest {
     @Test
     void aHigherTermOnADiskIsSuperseded() {
         start(ABC);
-        watch.termOnDisk = 40;
+        tracker.termOnDisk = 40;
 
         assertThat(starts(decide()))
                 .singleElement()
@@ -260,16 +260,16 @@ class ElectionTest {
     private void start(Configuration configuration, int together) {
         long term = partition().term();
         apply(started(term, term + 1, configuration));
-        watch.update(partition(), together, now);
+        tracker.update(partition(), together, now);
     }
 
     private void answered(Member member, long term, long index) {
-        watch.fenced.put(member, new LogPosition(term, index));
+        tracker.fenced.put(member, new LogPosition(term, index));
     }
 
     private MetadataBatch decide() {
         MetadataBatch batch = new MetadataBatch();
-        election.propose(partition(), watch, now, batch);
+        election.propose(partition(), tracker, now, batch);
         return batch;
     }
 

@@ -53,12 +53,12 @@ class ReplacementTest {
 
     @Test
     void anIntactReplicaIsNotReplacedByADamagedOne() {
-        PartitionTracker watch = new PartitionTracker(0);
-        watch.reports.put("w1", report(true, true));
+        PartitionTracker tracker = new PartitionTracker();
+        tracker.reports.put("w1", report(true, true));
 
-        assertThat(Replacement.hasIntactMember(new Configuration(MEMBERS.subList(0, 1), 1), watch))
+        assertThat(Replacement.hasIntactMember(new Configuration(MEMBERS.subList(0, 1), 1), tracker))
                 .isFalse();
-        assertThat(Replacement.hasIntactMember(new Configuration(MEMBERS.subList(0, 2), 1), watch))
+        assertThat(Replacement.hasIntactMember(new Configuration(MEMBERS.subList(0, 2), 1), tracker))
                 .isTrue();
     }
 }

@@ -43,6 +43,7 @@ final class ActiveControllerProxy {
 
     /** Like {@link #activeOnly}, for a streaming response. */
     void activeStream(Exchange exchange, StreamProxy streams, Consumer<Exchange> local) {
+        streams.admit();
         Consumer<Failure> onFailure = failure -> reject(exchange, failure);
         activeOr(
                 exchange,

@@ -58,7 +58,6 @@ public final class ControllerHttp {
     private final ClusterDocument document;
     private final UiKvHandler uiKv;
     private final UiKeysHandler uiKeys;
-    private final UiWatchHandler uiWatch;
     private final Probes probes;
     private final NodeHttpClient upstream;
     private final StreamProxy streams;
@@ -96,9 +95,8 @@ public final class ControllerHttp {
         this.access = new AccessHandler(service);
         this.login = new UiLoginHandler(settings.access(), service);
         this.document = new ClusterDocument(service);
-        this.uiKv = new UiKvHandler(service, upstream, settings);
+        this.uiKv = new UiKvHandler(service, upstream, streams, settings);
         this.uiKeys = new UiKeysHandler(service, upstream, settings);
-        this.uiWatch = new UiWatchHandler(service, proxy, streams, settings);
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
         Dispatcher table = new Dispatcher(routes());
         this.listener = new HttpListener(vertx, context, settings, table::permission, table::dispatch, meter);
@@ -154,7 +152,10 @@ public final class ControllerHttp {
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
                 put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
                 delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
-                getWithoutHead("/ui/api/watch", AUTHENTICATED, uiWatch::handle));
+                getWithoutHead(
+                        "/ui/api/watch",
+                        AUTHENTICATED,
+                        exchange -> proxy.activeStream(exchange, streams, uiKv::watch)));
     }
 
     private void rollout(Exchange exchange) {

@@ -17,27 +17,34 @@ import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.ValueForms;
 import io.quorate.server.http.kv.WriteParameters;
 import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.quorate.server.http.watch.WatchHandler;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Handles {@code /ui/api/kv} and {@code /ui/api/kv/{key}} by forwarding the web UI's key requests to the selected
- * worker, or to any worker that is up. Requests go only to registered workers.
+ * Handles {@code /ui/api/kv} and {@code /ui/api/watch} by forwarding the web UI's requests to the selected worker, or to
+ * any worker that is up. Requests go only to registered workers.
  */
 final class UiKvHandler {
     private static final String KV_PREFIX = "/ui/api/kv/";
 
     private static final List<String> FORWARDED_PARAMETERS = List.of("consistency", WriteParameters.EXPLAIN);
+    private static final List<String> WATCH_HEADERS = List.of("Accept", "Last-Event-ID");
 
     private final ControllerService service;
     private final NodeHttpClient upstream;
+    private final StreamProxy streams;
     private final HttpSettings settings;
+    private int rotation;
 
-    UiKvHandler(ControllerService service, NodeHttpClient upstream, HttpSettings settings) {
+    UiKvHandler(ControllerService service, NodeHttpClient upstream, StreamProxy streams, HttpSettings settings) {
         this.service = service;
         this.upstream = upstream;
+        this.streams = streams;
         this.settings = settings;
     }
 
@@ -65,6 +72,20 @@ final class UiKvHandler {
                 body -> forward(exchange, List.of("worker", WriteParameters.EXPLAIN), body));
     }
 
+    /** Chooses workers round-robin, so that a client that reconnects after a failure does not get the same one again. */
+    void watch(Exchange exchange) {
+        RequestKeys.prefix(exchange.query(WatchHandler.PARAMETERS));
+        List<WorkerView> workers = new ArrayList<>(candidates(service, Optional.empty()));
+        Collections.rotate(workers, rotation--);
+        Map<String, String> headers = exchange.headers(WATCH_HEADERS);
+        String target = exchange.withQuery("/watch");
+        WorkerProxy.forward(
+                exchange,
+                workers,
+                (worker, callback) ->
+                        streams.forward(exchange, request(exchange, worker, target, headers, Bytes.EMPTY), callback));
+    }
+
     private void forward(Exchange exchange, List<String> parameters, Bytes body) {
         RequestKeys.of(exchange.path(), KV_PREFIX);
         Query query = exchange.query(parameters);
@@ -74,10 +95,12 @@ final class UiKvHandler {
     }
 
     private void send(Exchange exchange, String target, Bytes body, List<WorkerView> workers) {
+        Map<String, String> headers =
+                Map.of(exchange.method().equals("PUT") ? "Content-Type" : "Accept", MediaTypes.JSON);
         WorkerProxy.forward(
                 exchange,
                 workers,
-                (worker, callback) -> upstream.send(request(exchange, worker, target, body), callback));
+                (worker, callback) -> upstream.send(request(exchange, worker, target, headers, body), callback));
     }
 
     private static String forwardedQuery(Query query) {
@@ -101,16 +124,13 @@ final class UiKvHandler {
         return chosen;
     }
 
-    private NodeHttpClient.Request request(Exchange exchange, WorkerView worker, String target, Bytes body) {
+    private NodeHttpClient.Request request(
+            Exchange exchange, WorkerView worker, String target, Map<String, String> extraHeaders, Bytes body) {
         Map<String, String> headers = exchange.forwardingHeaders();
-        headers.put(exchange.method().equals("PUT") ? "Content-Type" : "Accept", MediaTypes.JSON);
+        headers.putAll(extraHeaders);
         String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
-        return new NodeHttpClient.Request(
-                method, worker.address().http(), target, headers, body, timeoutMillis(settings));
-    }
-
-    /** Longer than a worker's own timeout, so that the worker's timeout response still arrives. */
-    static long timeoutMillis(HttpSettings settings) {
-        return settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
+        // Longer than a worker's own timeout, so that the worker's timeout response still arrives.
+        long timeoutMillis = settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
+        return new NodeHttpClient.Request(method, worker.address().http(), target, headers, body, timeoutMillis);
     }
 }
