@@ -34,7 +34,9 @@ public record Caller(String user, String credentialHash, String source) {
     /** Returns the error for a request that this caller is not authorized to make. */
     public Denial denial() {
         return isAnonymous()
-                ? new Denial(Problem.UNAUTHENTICATED, "Sign in first, with a name and a password or with a token.")
+                ? new Denial(
+                        Problem.UNAUTHENTICATED,
+                        "Authentication is required. Provide a user name and password, or a token.")
                 : new Denial(Problem.FORBIDDEN, "The roles of " + user + " do not allow this.");
     }
 

@@ -83,7 +83,7 @@ final class PendingRegistrations {
         respond(each.requestId, response, effects);
     }
 
-    /** Passes on the heartbeats whose registration has been committed. */
+    /** Calls the consumer for each heartbeat whose registration has been committed. */
     void applied(BiConsumer<Long, Heartbeat> registered) {
         for (Waiting each : new ArrayList<>(waiting.values())) {
             Heartbeat heartbeat = each.heartbeat;

@@ -124,7 +124,6 @@ final class Salvage {
      * Returns the heartbeats of workers with stale disks, if every other node can read the record that accepts them.
      */
     private List<Heartbeat> staleHeartbeats(Now now) {
-
         boolean readable = upgrades.blockers(FeatureLevel.V0_3, downWorkers()).isEmpty();
         return staleDisks.held(now).stream()
                 .filter(heartbeat -> readable && heartbeat.software().level() >= FeatureLevel.V0_3)
@@ -176,7 +175,6 @@ final class Salvage {
             return Optional.of(
                     "Still waiting for workers to report, so the plan is not final. Try again in a few seconds.");
         }
-
         return upgrades.blockers(Salvaged.LEVEL, downWorkers()).or(() -> tooFewWorkers(affected));
     }
 

@@ -35,7 +35,6 @@ public final class MetadataLogLimits {
 
     static final int MAX_CONTROLLERS = 5;
 
-    /** The TLS handshake timeout. */
     static final int HANDSHAKE_MILLIS = 4_000;
 
     /** The handshake timeout while plaintext is allowed: a 0.1.0 controller never responds to a TLS handshake. */

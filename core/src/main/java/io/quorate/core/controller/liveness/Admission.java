@@ -184,8 +184,8 @@ public final class Admission {
     }
 
     /**
-     * Rejects the newcomer once the registered process has sent a later heartbeat; until then that one may just have
-     * stopped.
+     * Rejects the new process once the registered one has sent a later heartbeat. Until then, the registered process
+     * may have just stopped.
      */
     private Verdict contested(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         conflicts.recordAndConfirm(heartbeat, now);

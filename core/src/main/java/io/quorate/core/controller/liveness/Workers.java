@@ -194,7 +194,7 @@ public final class Workers {
         return !leaderRegion().isEmpty() && Zones.isIn(zone(member), leaderRegion());
     }
 
-    /** Empty for none. */
+    /** Returns the zone of the member's worker; empty if it has none. */
     public String zone(Member member) {
         return state.worker(member.worker()).map(RegisteredWorker::zone).orElse("");
     }

@@ -120,7 +120,11 @@ public final class Balancer {
                         .findFirst()
                         .ifPresent(successor -> {
                             remoteLeader.ifPresent(tracker::avoidNext);
-                            makePreferred(partition, successor, "leaders belong in " + workers.leaderRegion(), batch);
+                            makePreferred(
+                                    partition,
+                                    successor,
+                                    "leadership moves to the leader region " + workers.leaderRegion(),
+                                    batch);
                         });
             }
         }
