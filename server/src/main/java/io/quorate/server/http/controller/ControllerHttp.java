@@ -152,10 +152,11 @@ public final class ControllerHttp {
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
                 put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
                 delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
-                getWithoutHead(
-                        "/ui/api/watch",
-                        AUTHENTICATED,
-                        exchange -> proxy.activeStream(exchange, streams, uiKv::watch)));
+                getWithoutHead("/ui/api/watch", AUTHENTICATED, this::watch));
+    }
+
+    private void watch(Exchange exchange) {
+        proxy.activeStream(exchange, streams, uiKv::watch);
     }
 
     private void rollout(Exchange exchange) {
