@@ -43,11 +43,6 @@ public interface PeerLinks {
     /** Whether the connection for {@link #reply} is up and has a short queue. */
     boolean replyWritable(String peerId);
 
-    /** Unused: the links keep no statistics. */
-    default Map<String, LinkStats> stats() {
-        return Map.of();
-    }
-
     /** The bound listen address, or empty if this node does not listen. */
     Optional<HostPort> listeningAt();
 

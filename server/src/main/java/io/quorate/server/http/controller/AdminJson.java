@@ -6,10 +6,8 @@ import io.quorate.api.Bytes;
 import io.quorate.core.port.AdminRequest;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -39,11 +37,6 @@ public final class AdminJson {
     interface Lenient {}
 
     private AdminJson() {}
-
-    /** Returns the members of a request, in order. */
-    public static Map<String, ?> members(Object request) {
-        return MAPPER.convertValue(request, new TypeReference<Map<String, Object>>() {});
-    }
 
     public static String write(Object body) {
         return MAPPER.writeValueAsString(body);

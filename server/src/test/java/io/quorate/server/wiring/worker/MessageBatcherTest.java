@@ -9,7 +9,6 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.peer.HostPort;
-import io.quorate.server.peer.LinkStats;
 import io.quorate.server.peer.PeerLinks;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -51,11 +50,6 @@ final class MessageBatcherTest {
         @Override
         public boolean replyWritable(String peerId) {
             return true;
-        }
-
-        @Override
-        public Map<String, LinkStats> stats() {
-            return Map.of();
         }
 
         @Override
