@@ -1,11 +1,10 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.acceptance.StartupErrorHandler;
+import io.quorate.acceptance.CommandLines;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -75,22 +74,19 @@ public final class FuzzMain implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
 
-    private final boolean alone;
+    private final boolean ownsJvm;
 
-    /** @param alone whether this run owns the JVM and may redirect its log to the cluster directory */
-    FuzzMain(boolean alone) {
-        this.alone = alone;
+    /** @param ownsJvm whether this run owns the JVM and may redirect its log to the cluster directory */
+    FuzzMain(boolean ownsJvm) {
+        this.ownsJvm = ownsJvm;
     }
 
     public static void main(String[] arguments) {
         System.exit(commandLine(true).execute(arguments));
     }
 
-    static CommandLine commandLine(boolean alone) {
-        return new CommandLine(new FuzzMain(alone))
-                .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new StartupErrorHandler())
-                .setUsageHelpAutoWidth(true);
+    static CommandLine commandLine(boolean ownsJvm) {
+        return CommandLines.of(new FuzzMain(ownsJvm));
     }
 
     @Override
@@ -100,27 +96,21 @@ public final class FuzzMain implements Callable<Integer> {
                     spec.commandLine(), "--requests must be at least 1, and --connections between 1 and 1000.");
         }
         Path directory = data.toAbsolutePath().normalize();
-        if (alone) {
+        if (ownsJvm) {
             LogSetup.selectWithFile("text", "warn", directory.resolve("log.txt"));
         }
-        Long wanted = seed;
-        FuzzReport report = run(directory, wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted);
+        Long givenSeed = seed;
+        FuzzReport report = run(directory, givenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : givenSeed);
         output.print(report.text(), report);
         return report.isClean() ? 0 : VIOLATION;
     }
 
-    private FuzzReport run(Path directory, long chosen) {
-        AtomicReference<@Nullable Fuzz> running = new AtomicReference<>();
-        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, line -> {
-            Fuzz fuzz = running.get();
-            if (fuzz != null) {
-                fuzz.nodeExited(line);
-            }
-        })) {
+    private FuzzReport run(Path directory, long runSeed) {
+        FuzzStatistics statistics = new FuzzStatistics();
+        try (FuzzedCluster cluster = new FuzzedCluster(directory, port, statistics::violation)) {
             Long only = burst;
-            Fuzz fuzz = new Fuzz(cluster, chosen, only == null ? connections : 1, this::event);
-            running.set(fuzz);
-            event("seed " + chosen + ", the cluster is ready");
+            Fuzz fuzz = new Fuzz(cluster, runSeed, only == null ? connections : 1, statistics, this::event);
+            event("seed " + runSeed + ", the cluster is ready");
             return only == null ? fuzz.run(0, requests) : fuzz.run(only, 1);
         }
     }

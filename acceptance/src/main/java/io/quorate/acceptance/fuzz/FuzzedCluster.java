@@ -1,5 +1,6 @@
 package io.quorate.acceptance.fuzz;
 
+import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterRequest;
@@ -12,18 +13,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A controller and four workers in this process. */
 final class FuzzedCluster implements AutoCloseable {
     static final int WORKERS = 4;
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningCluster cluster;
     private final int port;
@@ -33,19 +32,22 @@ final class FuzzedCluster implements AutoCloseable {
      *
      * @param directory emptied first if it contains an earlier cluster
      * @param port the controller's port; the workers use the following ports
-     * @param ended called when a node exits unexpectedly
+     * @param onUnexpectedExit called when a node exits unexpectedly
      * @throws IllegalStateException if the cluster cannot start
      */
-    FuzzedCluster(Path directory, int port, Consumer<String> ended) {
+    FuzzedCluster(Path directory, int port, Consumer<String> onUnexpectedExit) {
         this.port = port;
         try {
-            empty(directory);
-            cluster = RunningCluster.prepare(new ClusterDirectory(directory), request(port), false, events(ended));
+            if (Files.exists(directory.resolve("cluster.json"))) {
+                RunCleanup.deleteAllIn(directory);
+            }
+            cluster = RunningCluster.prepare(
+                    new ClusterDirectory(directory), request(port), false, events(onUnexpectedExit));
             cluster.start();
         } catch (IOException | CommandFailedException | InvalidSettingsException refused) {
             throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
         }
-        List<String> missing = cluster.awaitReady(READY_LIMIT);
+        List<String> missing = cluster.awaitReady(READY_TIMEOUT);
         if (!missing.isEmpty()) {
             close();
             throw new IllegalStateException("The cluster is not ready: " + String.join("; ", missing));
@@ -57,11 +59,11 @@ final class FuzzedCluster implements AutoCloseable {
         return new ClusterRequest(Optional.of(1), Optional.of(WORKERS), Optional.of(port), settings);
     }
 
-    private static RunningCluster.Events events(Consumer<String> ended) {
+    private static RunningCluster.Events events(Consumer<String> onUnexpectedExit) {
         return new RunningCluster.Events() {
             @Override
             public void nodeExited(String id, String line) {
-                ended.accept(id + " exited unexpectedly: " + line);
+                onUnexpectedExit.accept(id + " exited unexpectedly: " + line);
             }
 
             @Override
@@ -69,17 +71,6 @@ final class FuzzedCluster implements AutoCloseable {
                 // The fuzzer never changes the set of nodes.
             }
         };
-    }
-
-    private static void empty(Path directory) throws IOException {
-        if (!Files.exists(directory.resolve("cluster.json"))) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 
     /** The ports of the controller and of the workers. */

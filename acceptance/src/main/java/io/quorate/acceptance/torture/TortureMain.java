@@ -1,6 +1,6 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.StartupErrorHandler;
+import io.quorate.acceptance.CommandLines;
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.cluster.FaultType;
@@ -36,10 +36,6 @@ import picocli.CommandLine.Spec;
 public final class TortureMain implements Callable<Integer> {
     /** The exit code of a run that found violations. */
     public static final int VIOLATION = 3;
-
-    private static final int CONTROLLERS = 3;
-    private static final int WORKERS = 4;
-    private static final int PARTITIONS = 16;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -123,10 +119,7 @@ public final class TortureMain implements Callable<Integer> {
     }
 
     public static CommandLine commandLine() {
-        return new CommandLine(new TortureMain())
-                .setExpandAtFiles(false)
-                .setExecutionExceptionHandler(new StartupErrorHandler())
-                .setUsageHelpAutoWidth(true);
+        return CommandLines.of(new TortureMain());
     }
 
     @Override
@@ -147,13 +140,7 @@ public final class TortureMain implements Callable<Integer> {
         verdict.violations()
                 .forEach(violation ->
                         text.append("VIOLATION: ").append(violation).append('\n'));
-        return text.append("%d calls, %d keys, %d not linearizable, %d undecided"
-                        .formatted(
-                                verdict.calls(),
-                                verdict.keys(),
-                                verdict.violations().size(),
-                                verdict.undecided().size()))
-                .toString();
+        return text.append(verdict.summary()).toString();
     }
 
     private RunPlan plan() {
@@ -161,23 +148,20 @@ public final class TortureMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--minutes must be between 0 and 1440, and --clients between 1 and 500.");
         }
-        if (restores < 0 || (restores == 0 && faults.contains(FaultType.TARGET_AWAY.written()))) {
+        if (restores < 0 || (restores == 0 && faults.contains(FaultType.TARGET_AWAY.cliName()))) {
             throw new ParameterException(
                     spec.commandLine(), "--backup must be positive, and the fault target-away requires it.");
         }
-        Long wanted = seed;
+        Long givenSeed = seed;
         Path file = history;
         Path directory = data.toAbsolutePath().normalize();
         return new RunPlan(
-                wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted,
+                givenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : givenSeed,
                 Duration.ofMillis((long) (minutes * 60_000)),
                 clients,
                 directory,
                 file == null ? directory.resolve("history.jsonl") : file.toAbsolutePath(),
                 kinds(),
-                WORKERS,
-                CONTROLLERS,
-                PARTITIONS,
                 port,
                 secure,
                 restores);
@@ -195,7 +179,7 @@ public final class TortureMain implements Callable<Integer> {
                                 spec.commandLine(),
                                 "Unknown fault '" + text + "'. Valid faults: "
                                         + Arrays.stream(FaultType.values())
-                                                .map(FaultType::written)
+                                                .map(FaultType::cliName)
                                                 .collect(Collectors.joining(", "))
                                         + ".")))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultType.class)));

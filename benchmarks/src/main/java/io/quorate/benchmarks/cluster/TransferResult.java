@@ -20,10 +20,10 @@ public record TransferResult(double mebibytes, double seconds, LoadResult calm, 
     /** Runs the transfer and keeps the clients writing until it completes. */
     static TransferResult measure(
             double mebibytes, LoadResult calm, Function<MeasurementListener, LoadResult> clients, Runnable work) {
-        long beginNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         CompletableFuture<Double> seconds = CompletableFuture.supplyAsync(() -> {
             work.run();
-            return (System.nanoTime() - beginNanos) / 1e9;
+            return (System.nanoTime() - startNanos) / 1e9;
         });
         LoadResult meanwhile = clients.apply(new Until(seconds));
         try {
@@ -35,12 +35,6 @@ public record TransferResult(double mebibytes, double seconds, LoadResult calm, 
 
     /** Stops a load when the future completes. */
     private record Until(CompletableFuture<?> done) implements MeasurementListener {
-        @Override
-        public void onStart() {}
-
-        @Override
-        public void onEnd() {}
-
         @Override
         public boolean shouldStop() {
             return done.isDone();

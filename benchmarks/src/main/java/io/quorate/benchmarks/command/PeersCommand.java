@@ -14,7 +14,6 @@ import io.quorate.benchmarks.report.RunDescription;
 import io.quorate.benchmarks.report.Series;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -25,15 +24,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code quorate bench peers}: compares Quorate with etcd and Redis. */
 @Command(
@@ -43,16 +37,7 @@ import picocli.CommandLine.Spec;
             "Starts Quorate, etcd and Redis, puts the same load on each in turn, and reports the ratios.",
             "This takes about 15 minutes and needs an otherwise idle machine."
         })
-public final class PeersCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private Output output = new Output();
-
-    @Mixin
-    private DataDirectoryOption work = new DataDirectoryOption();
-
+public final class PeersCommand extends ClusterCommand {
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
     private int rounds;
 
@@ -102,16 +87,16 @@ public final class PeersCommand implements Callable<Integer> {
             names = "--report",
             paramLabel = "FILE",
             description = "A Markdown file to write the results to. Default: standard output.")
-    private @Nullable Path page;
+    private @Nullable Path reportFile;
 
     @Override
     public Integer call() {
         // Multi-process clusters run separately, because idle stores still use CPU and memory.
         Map<Boolean, List<Series>> series = series().stream()
-                .collect(Collectors.partitioningBy(one -> one.subject().store().isOfProcesses()));
+                .collect(Collectors.partitioningBy(one -> one.subject().store().isMultiProcess()));
         int slices = Math.ceilDiv(warmUp, FirstMinute.SLICE_SECONDS);
-        try (Workspace workspace = new Workspace(work.make(), new Content(valueBytes), keys);
-                Stores stores = new Stores(workspace, slices, line -> output.event("progress", line))) {
+        try (Workspace workspace = workspace(keys, valueBytes);
+                Stores stores = new Stores(workspace, slices, this::progress)) {
             List<Measurement> measurements = new ArrayList<>();
             for (List<Series> together : series.values()) {
                 stores.replace(together.stream()
@@ -122,7 +107,7 @@ public final class PeersCommand implements Callable<Integer> {
                         new InterleavedRounds(stores, this::print).run(together, rounds, Duration.ofSeconds(seconds)));
             }
             report(new MarkdownReport(
-                    facts(workspace.directory(), stores.versions()),
+                    description(workspace.directory(), stores.versions()),
                     measurements,
                     stores.firstMinutes(),
                     stores.commandLine()));
@@ -132,16 +117,13 @@ public final class PeersCommand implements Callable<Integer> {
 
     private List<Series> series() {
         if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 10_000 || valueBytes < Content.STAMP_BYTES) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
-                            + " --value-bytes at least " + Content.STAMP_BYTES + ".");
+            throw usageError("--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
+                    + " --value-bytes at least " + Content.STAMP_BYTES + ".");
         }
         List<Series> series = Comparison.series(one -> only.contains(one.subject())
                 && (loads.isEmpty() || loads.contains(one.load().toString())));
         if (series.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--only and --load leave nothing to compare: try --only quorate,redis.");
+            throw usageError("--only and --load leave nothing to compare: try --only quorate,redis.");
         }
         return series;
     }
@@ -157,11 +139,11 @@ public final class PeersCommand implements Callable<Integer> {
                 one);
     }
 
-    private RunDescription facts(Path directory, List<String> versions) {
+    private RunDescription description(Path directory, List<String> versions) {
         String command = "./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --value-bytes %d"
                         .formatted(rounds, seconds, warmUp, keys, valueBytes)
-                + words("--only", only.size() == Subject.values().length ? List.of() : only)
-                + words("--load", loads);
+                + optionText("--only", only.size() == Subject.values().length ? List.of() : only)
+                + optionText("--load", loads);
         return new RunDescription(
                 LocalDate.now(ZoneOffset.UTC),
                 Machine.text(directory),
@@ -173,19 +155,19 @@ public final class PeersCommand implements Callable<Integer> {
                 valueBytes);
     }
 
-    private static String words(String option, Collection<?> values) {
+    private static String optionText(String option, Collection<?> values) {
         return values.isEmpty()
                 ? ""
                 : " " + option + " " + values.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     private void report(MarkdownReport report) {
-        Path wanted = page;
-        if (wanted == null) {
+        Path file = reportFile;
+        if (file == null) {
             output.event("report", report.text());
         } else {
-            new ReportFile(wanted).write(report);
-            output.event("report", "Wrote the results to " + wanted + ".");
+            new ReportFile(file).write(report);
+            output.event("report", "Wrote the results to " + file + ".");
         }
     }
 }

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -16,26 +15,21 @@ import java.util.stream.Stream;
 
 /** A server process started by the benchmark, and its descendants. */
 final class ServerProcess implements AutoCloseable {
-    private static final Duration END_LIMIT = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 50;
 
     private final String name;
     private final Process process;
     private final Path log;
 
-    private ServerProcess(String name, Process process, Path log) {
-        this.name = name;
-        this.process = process;
-        this.log = log;
-    }
-
     /**
      * Starts a server.
      *
      * @param directory an existing working directory, which receives the output as {@code NAME.log}
      */
-    static ServerProcess start(String name, Path directory, List<String> command) {
-        Path log = directory.resolve(name + ".log");
+    ServerProcess(String name, Path directory, List<String> command) {
+        this.name = name;
+        this.log = directory.resolve(name + ".log");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -43,7 +37,7 @@ final class ServerProcess implements AutoCloseable {
                 .redirectOutput(log.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         try {
-            return new ServerProcess(name, builder.start(), log);
+            this.process = builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -54,23 +48,23 @@ final class ServerProcess implements AutoCloseable {
      *
      * @throws IllegalStateException if it exits or the timeout expires
      */
-    void await(Duration limit, BooleanSupplier ready) {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+    void await(Duration timeout, BooleanSupplier ready) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!ready.getAsBoolean()) {
             if (!process.isAlive()) {
                 throw new IllegalStateException("%s exited: %s".formatted(name, lastLine()));
             }
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
                 throw new IllegalStateException(
-                        "%s is not ready after %d s: %s".formatted(name, limit.toSeconds(), lastLine()));
+                        "%s is not ready after %d s: %s".formatted(name, timeout.toSeconds(), lastLine()));
             }
         }
     }
 
     /** Waits for a successful exit, and throws {@link IllegalStateException} otherwise. */
-    void awaitSuccess(Duration limit) {
+    void awaitSuccess(Duration timeout) {
         process.onExit()
-                .completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(process, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (process.isAlive() || process.exitValue() != 0) {
             throw new IllegalStateException("%s failed: %s".formatted(name, lastLine()));
@@ -98,10 +92,10 @@ final class ServerProcess implements AutoCloseable {
     /** Shuts the server down gracefully, or forcibly after a timeout, and then kills any remaining descendants. */
     @Override
     public void close() {
-        List<ProcessHandle> own = new ArrayList<>(processes());
+        List<ProcessHandle> own = processes();
         process.destroy();
         try {
-            if (!process.waitFor(END_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

@@ -20,7 +20,7 @@ public final class Workspace implements AutoCloseable {
     private final int keys;
     private final Ports ports = new Ports();
     private final List<ServerProcess> started = new ArrayList<>();
-    private final Thread onInterrupt = new Thread(this::end, "bench-end");
+    private final Thread onInterrupt = new Thread(this::end, "bench-cleanup");
     private boolean ended;
 
     /**
@@ -57,7 +57,7 @@ public final class Workspace implements AutoCloseable {
         }
         try {
             Path own = Files.createDirectory(directory.resolve(started.size() + "-" + name));
-            ServerProcess process = ServerProcess.start(name, own, command);
+            ServerProcess process = new ServerProcess(name, own, command);
             started.add(process);
             return process;
         } catch (IOException e) {

@@ -10,23 +10,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats the results of {@code bench peers} as Markdown tables. */
-public final class MarkdownReport {
+public record MarkdownReport(
+        RunDescription description,
+        List<Measurement> measurements,
+        List<FirstMinute> firstMinutes,
+        List<CommandLineCost> commandLine) {
     private static final double MEBI = 1 << 20;
 
-    private final RunDescription facts;
-    private final List<Measurement> measurements;
-    private final List<FirstMinute> firstMinutes;
-    private final List<CommandLineCost> commands;
-
-    public MarkdownReport(
-            RunDescription facts,
-            List<Measurement> measurements,
-            List<FirstMinute> firstMinutes,
-            List<CommandLineCost> commands) {
-        this.facts = facts;
-        this.measurements = List.copyOf(measurements);
-        this.firstMinutes = List.copyOf(firstMinutes);
-        this.commands = List.copyOf(commands);
+    public MarkdownReport {
+        measurements = List.copyOf(measurements);
+        firstMinutes = List.copyOf(firstMinutes);
+        commandLine = List.copyOf(commandLine);
     }
 
     public String text() {
@@ -34,14 +28,14 @@ public final class MarkdownReport {
                 Locale.ROOT,
                 "Measured on %s with `%s`.%n%n- Machine: %s%n%s- %,d keys of 16 bytes, values of %d bytes%n- %d rounds of %.0f s;"
                         + " values are medians, and ranges are the minimum and maximum%n%n",
-                facts.day(),
-                facts.command(),
-                facts.machine(),
-                facts.versions().stream().map("- %s%n"::formatted).collect(Collectors.joining()),
-                facts.keys(),
-                facts.valueBytes(),
-                facts.rounds(),
-                facts.seconds());
+                description.day(),
+                description.command(),
+                description.machine(),
+                description.versions().stream().map("- %s%n"::formatted).collect(Collectors.joining()),
+                description.keys(),
+                description.valueBytes(),
+                description.rounds(),
+                description.seconds());
         return head + ratios() + throughput() + startup() + warmUp() + commands();
     }
 
@@ -80,7 +74,7 @@ public final class MarkdownReport {
     private String commands() {
         return table(
                 "| Command | Elapsed time (s) | CPU time (s) |",
-                commands.stream()
+                commandLine.stream()
                         .map(cost -> String.format(
                                 Locale.ROOT,
                                 "| `quorate %s` | %.2f | %.2f |%n",
@@ -159,8 +153,8 @@ public final class MarkdownReport {
         return measurements.stream().filter(one -> one.series().equals(series)).toList();
     }
 
-    private Summary summary(Series series, ToDoubleFunction<Measurement> figure) {
+    private Summary summary(Series series, ToDoubleFunction<Measurement> metric) {
         return Summary.of(
-                of(series).stream().map(one -> figure.applyAsDouble(one)).toList());
+                of(series).stream().map(one -> metric.applyAsDouble(one)).toList());
     }
 }

@@ -5,17 +5,17 @@ import java.nio.charset.StandardCharsets;
 /** The replication guarantee that a Redis write waits for. */
 public enum Wait {
     NOTHING("", 1),
-    /** A replica has received it. */
+    /** A replica has received the write. */
     REPLICA("WAIT 1 0", 2),
-    /** The primary's disk and a replica's have it; Redis 7.2 and newer. */
+    /** The write is on the disks of the primary and a replica. Requires Redis 7.2 or newer. */
     DISKS("WAITAOF 1 1 0", 4);
 
     private final String command;
-    private final int answerLines;
+    private final int replyLines;
 
-    Wait(String command, int answerLines) {
+    Wait(String command, int replyLines) {
         this.command = command;
-        this.answerLines = answerLines;
+        this.replyLines = replyLines;
     }
 
     public String command() {
@@ -32,7 +32,7 @@ public enum Wait {
     }
 
     /** Returns the number of reply lines per write, including those of the wait command. */
-    int answerLines() {
-        return answerLines;
+    int replyLines() {
+        return replyLines;
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A node in a child process. It survives its parent, and a later {@code up --processes} adopts it. */
 final class ChildNode implements Node {
@@ -123,7 +124,7 @@ final class ChildNode implements Node {
     private synchronized String describeExit() {
         Process exited = child;
         if (exited == null || exited.isAlive()) {
-            return " is gone. See " + directory.log() + ".";
+            return " has exited. See " + directory.log() + ".";
         }
         int code = exited.exitValue();
         return code > SIGNAL_EXIT_BASE
@@ -139,12 +140,17 @@ final class ChildNode implements Node {
     }
 
     private synchronized void stopProcess() {
-        directory.liveProcess().ifPresent(ChildNode::terminate);
+        stop(directory);
         process = null;
+    }
+
+    /** Terminates the process that the directory records, if it is alive, and deletes the record. */
+    static void stop(NodeDirectory directory) {
+        directory.liveProcess().ifPresent(ChildNode::terminate);
         try {
             directory.removeProcessFiles();
         } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ChildNode.class).debug("Could not delete process.json of {}", id(), e);
+            LoggerFactory.getLogger(ChildNode.class).debug("Could not delete process.json of {}", directory.id(), e);
         }
     }
 

@@ -31,7 +31,7 @@ public final class TrainingLoad {
         HTTP;
 
         byte[] request(boolean writes) {
-            String key = "rehearsal:" + ThreadLocalRandom.current().nextInt(KEYS);
+            String key = "training:" + ThreadLocalRandom.current().nextInt(KEYS);
             String text = switch (this) {
                 case REDIS -> writes ? command("SET", key, VALUE) : command("GET", key);
                 case HTTP ->
@@ -57,8 +57,7 @@ public final class TrainingLoad {
     /** Sends requests to all workers for the given duration. */
     public static void run(ClusterPlan cluster, Duration duration) {
         TrainingLoad load = new TrainingLoad();
-        List<NodePlan> workers =
-                cluster.nodes().stream().filter(NodePlan::isWorker).toList();
+        List<NodePlan> workers = cluster.workerNodes();
         for (int i = 0; i < CONNECTIONS; i++) {
             NodePlan worker = workers.get(i % workers.size());
             Protocol protocol = worker.redisPort().isPresent() && i % 4 != 0 ? Protocol.REDIS : Protocol.HTTP;

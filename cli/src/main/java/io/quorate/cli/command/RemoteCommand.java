@@ -4,7 +4,6 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
@@ -21,20 +20,20 @@ public abstract class RemoteCommand implements Callable<Integer> {
     }
 
     protected abstract void execute(ControllerOption cluster, Output out)
-            throws RequestFailedException, CommandFailedException, InvalidSettingsException;
+            throws RequestFailedException, CommandFailedException;
 
     @Override
-    public Integer call() throws InvalidSettingsException, CommandFailedException {
+    public Integer call() throws CommandFailedException {
         try {
             execute(controller, output);
             return ExitCode.OK;
-        } catch (RequestFailedException refused) {
+        } catch (RequestFailedException failure) {
             if (output.isJson()) {
-                output.print("", refused.json());
+                output.print("", failure.json());
             } else {
-                output.note((refused.isUnknown() ? "Unknown outcome: " : "") + refused.getMessage());
+                output.note((failure.isUnknown() ? "Unknown outcome: " : "") + failure.getMessage());
             }
-            return refused.exitCode();
+            return failure.exitCode();
         }
     }
 }

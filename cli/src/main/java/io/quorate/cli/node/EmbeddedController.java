@@ -34,8 +34,8 @@ public final class EmbeddedController implements Node {
         return running != null && running.isOpen();
     }
 
-    private String scrape(ControllerMetrics figures) {
-        meters.update(figures);
+    private String scrape(ControllerMetrics metrics) {
+        meters.update(metrics);
         return telemetry.scrape();
     }
 
@@ -58,7 +58,7 @@ public final class EmbeddedController implements Node {
 
     /** Aborts on another thread, because aborting waits for the event loop that reported the failure. */
     private void onFailure(String line) {
-        Thread.ofVirtual().name("end-of-" + id()).start(() -> abort(line));
+        Thread.ofVirtual().name("abort-" + id()).start(() -> abort(line));
     }
 
     private synchronized void abort(String line) {

@@ -14,36 +14,34 @@ import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
-import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ChangePlan.Change;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Predicts the result of a change by applying it to a copy of the state and running the real placement rules. */
 final class ChangePlanner {
     private final ClusterState hypothetical = new ClusterState();
-    private final PartitionIndex index = new PartitionIndex();
-    private final Change question;
+    private final PartitionIndex index;
+    private final Change change;
     private final PartitionReconciler partitions;
     private final Drains drains;
     private final Workers workers;
     private final Replacement replacement;
 
-    ChangePlanner(ClusterState state, ActiveController active, Change question, Now now) {
+    ChangePlanner(ClusterState state, ActiveController active, Change change, Now now) {
         hypothetical.replaceWith(state);
-        index.rebuild(hypothetical);
-        this.question = question;
+        this.index = new PartitionIndex(hypothetical);
+        this.change = change;
         this.partitions = active.partitions();
         this.drains = active.drains();
         this.workers = active.workers()
                 .whatIf(
                         hypothetical,
-                        worker -> question instanceof Change.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
+                        worker -> change instanceof Change.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
                         now);
         this.replacement = new Replacement(hypothetical, workers, index, ControllerRules.STANDARD);
     }
@@ -61,14 +59,14 @@ final class ChangePlanner {
 
     /** Applies the change to the copy, or returns why it would be rejected. */
     private Optional<String> applyChange() {
-        return switch (question) {
+        return switch (change) {
             case Change.Drain(List<String> ids) -> {
                 WorkersDrained drained = new WorkersDrained(ids, true);
                 yield drains.problem(drained).or(() -> apply(drained));
             }
-            case Change.Configure(SettingChange change) -> {
+            case Change.Configure(SettingChange settings) -> {
                 SettingRequests requests = new SettingRequests(hypothetical);
-                yield requests.problem(change).or(() -> apply(requests.record(change)));
+                yield requests.problem(settings).or(() -> apply(requests.record(settings)));
             }
             case Change.LoseZone(String zone) ->
                 hypothetical.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), zone))
@@ -83,10 +81,8 @@ final class ChangePlanner {
     }
 
     private Optional<ChangePlan.Step> step(PartitionState partition) {
-        PartitionTracker watch = partitions.tracker(partition.partition());
-        boolean recoverable = new SurvivingReplicas(
-                        partition.partition(), hypothetical, watch, workers, false, Map.of())
-                .isLossless();
+        PartitionTracker tracker = partitions.tracker(partition.partition());
+        boolean recoverable = workers.canElect(partition);
         Configuration current = partition.effectiveConfiguration();
         Configuration goal = recoverable ? goal(partition) : current;
         List<Member> receivers = without(goal, current);
@@ -105,7 +101,7 @@ final class ChangePlanner {
                 without(current, goal).stream().map(Member::worker).toList(),
                 receivers.stream().map(Member::worker).toList(),
                 receivers.stream()
-                        .mapToLong(receiver -> bytesLeft(partition, watch, receiver))
+                        .mapToLong(receiver -> bytesLeft(partition, tracker, receiver))
                         .sum(),
                 writes,
                 missing));
@@ -116,7 +112,7 @@ final class ChangePlanner {
      * partitions.
      */
     private Configuration goal(PartitionState partition) {
-        Configuration next = partition.move().map(Move::target).orElse(partition.configuration());
+        Configuration next = partition.targetConfiguration();
         Configuration goal =
                 replacement.desired(with(partition, next), new MetadataBatch()).orElse(next);
         index.update(with(partition, goal));
@@ -143,15 +139,13 @@ final class ChangePlanner {
         return workers.canCommit(goal) ? ChangePlan.Writes.WAIT_FOR_COPY : ChangePlan.Writes.WAIT_FOR_WORKERS;
     }
 
-    private static long bytesLeft(PartitionState partition, PartitionTracker watch, Member receiver) {
-        long size = watch.reports.values().stream()
+    private static long bytesLeft(PartitionState partition, PartitionTracker tracker, Member receiver) {
+        long size = tracker.reports.values().stream()
                 .mapToLong(PartitionReport::sizeBytes)
                 .reduce(0, Math::max);
-        int percent = watch.leaderReport(partition).stream()
-                .flatMap(report -> report.peers().stream())
-                .filter(peer -> peer.member().equals(receiver))
-                .mapToInt(peer -> peer.close() ? 100 : peer.snapshotPercent())
-                .reduce(0, Math::max);
+        int percent = tracker.peer(partition, receiver)
+                .map(peer -> peer.close() ? 100 : Math.max(0, peer.snapshotPercent()))
+                .orElse(0);
         return partition.configuration().contains(receiver) ? 0 : size * (100 - percent) / 100;
     }
 

@@ -7,9 +7,7 @@ import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
@@ -17,12 +15,12 @@ import io.quorate.core.message.PartitionReport.Role;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Builds the partition health report for operators. */
@@ -48,40 +46,27 @@ final class PartitionViews {
     }
 
     ClusterView all() {
-        List<PartitionView> views = new ArrayList<>();
-        int underReplicated = 0;
-        int leaderless = 0;
-        int moving = 0;
         int replicas = state.settings().map(ClusterSettings::replicas).orElse(0);
-        for (PartitionState partition : state.partitions().values()) {
-            PartitionView view = view(partition, replicas);
-            views.add(view);
-            underReplicated += healthyReplicas(view) < replicas ? 1 : 0;
-            leaderless += hasLeader(partition) ? 0 : 1;
-            moving += partition.move().isPresent() ? 1 : 0;
-        }
+        Collection<PartitionState> partitions = state.partitions().values();
+        List<PartitionView> views =
+                partitions.stream().map(partition -> view(partition, replicas)).toList();
         return new ClusterView(
                 views,
                 replicas,
                 state.settings().map(ClusterSettings::effectiveWriteQuorum).orElse(0),
-                underReplicated,
-                leaderless,
-                moving,
+                count(views, view -> count(view.replicas(), ReplicaView::healthy) < replicas),
+                count(partitions, partition -> !hasLeader(partition)),
+                count(partitions, partition -> partition.move().isPresent()),
                 state.mapVersion());
     }
 
-    private static long healthyReplicas(PartitionView view) {
-        return view.replicas().stream().filter(ReplicaView::healthy).count();
+    private static <T> int count(Collection<T> all, Predicate<T> condition) {
+        return (int) all.stream().filter(condition).count();
     }
 
     /** Whether the partition has an established, live leader. */
     private boolean hasLeader(PartitionState partition) {
-        return partition.established()
-                && partition
-                        .elected()
-                        .map(ElectedLeader::leader)
-                        .filter(this::alive)
-                        .isPresent();
+        return partition.established() && partition.leader().filter(this::alive).isPresent();
     }
 
     private boolean alive(Member member) {
@@ -89,19 +74,19 @@ final class PartitionViews {
     }
 
     private PartitionView view(PartitionState partition, int target) {
-        Optional<PartitionTracker> watch =
+        Optional<PartitionTracker> tracker =
                 active.map(current -> current.partitions().tracker(partition.partition()));
         List<ReplicaView> replicas = partition.configuration().members().stream()
-                .map(member -> replica(member, partition, watch))
+                .map(member -> replica(member, partition, tracker))
                 .toList();
         List<ReplicaView> learners = partition.learners().stream()
-                .map(member -> replica(member, partition, watch))
+                .map(member -> replica(member, partition, tracker))
                 .toList();
-        Condition condition = condition(partition, watch, replicas, target);
+        Condition condition = condition(partition, tracker, replicas, target);
         return new PartitionView(
                 partition.partition(),
                 partition.term(),
-                partition.elected().map(elected -> elected.leader().worker()),
+                partition.leader().map(Member::worker),
                 partition.established(),
                 replicas,
                 learners,
@@ -113,23 +98,23 @@ final class PartitionViews {
     private record Condition(String name, String detail) {}
 
     private Condition condition(
-            PartitionState partition, Optional<PartitionTracker> watch, List<ReplicaView> replicas, int target) {
+            PartitionState partition, Optional<PartitionTracker> tracker, List<ReplicaView> replicas, int target) {
         if (!hasLeader(partition)) {
-            return leaderless(partition, watch);
+            return leaderless(partition, tracker);
         }
         if (partition.move().isPresent()) {
             return new Condition("moving", moving(partition.learners()));
         }
         return noQuorum(partition)
-                .or(() -> damage(partition, watch))
+                .or(() -> damage(partition, tracker))
                 .or(() -> shortage(partition, replicas, target))
                 .map(detail -> new Condition("under-replicated", detail))
                 .orElse(new Condition("healthy", ""));
     }
 
-    private Condition leaderless(PartitionState partition, Optional<PartitionTracker> watch) {
+    private Condition leaderless(PartitionState partition, Optional<PartitionTracker> tracker) {
         if (partition.elected().isEmpty()) {
-            SortedSet<String> awaited = awaited(partition, watch);
+            SortedSet<String> awaited = awaited(partition, tracker);
             return awaited.isEmpty()
                     ? new Condition("electing", "a leader is being elected")
                     : new Condition("stuck", electionNeeds(awaited));
@@ -162,9 +147,10 @@ final class PartitionViews {
                 : Optional.of("no quorum for reads and writes: " + unreachable(missing));
     }
 
-    private static Optional<String> damage(PartitionState partition, Optional<PartitionTracker> watch) {
+    private static Optional<String> damage(PartitionState partition, Optional<PartitionTracker> tracker) {
         String damaged = partition.configuration().members().stream()
-                .filter(member -> watch.filter(found -> found.isDamaged(member)).isPresent())
+                .filter(member ->
+                        tracker.filter(found -> found.isDamaged(member)).isPresent())
                 .map(Member::worker)
                 .collect(Collectors.joining(", "));
         return damaged.isEmpty()
@@ -173,7 +159,7 @@ final class PartitionViews {
     }
 
     private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int target) {
-        if (replicas.stream().filter(ReplicaView::healthy).count() >= target) {
+        if (count(replicas, ReplicaView::healthy) >= target) {
             return Optional.empty();
         }
         List<String> missing = missing(partition);
@@ -227,33 +213,24 @@ final class PartitionViews {
     }
 
     /** Returns the workers that must return before the fence can complete; empty if the reachable ones are enough. */
-    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> watch) {
+    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> tracker) {
         SortedSet<Member> reachable = new TreeSet<>(partition.fenceTargets());
         reachable.removeIf(member -> !alive(member)
-                && !watch.map(found -> found.fenced.containsKey(member)).orElse(false));
+                && !tracker.map(found -> found.fenced.containsKey(member)).orElse(false));
         SortedSet<String> awaited = new TreeSet<>();
         if (!ControllerRules.STANDARD.fenceIsComplete(partition, reachable, member -> !alive(member))) {
-            partition.retained().stream()
-                    .map(RetainedConfiguration::configuration)
-                    .map(Configuration::members)
-                    .flatMap(List::stream)
+            partition.fenceTargets().stream()
                     .filter(member -> !reachable.contains(member))
+                    .filter(member -> partition.retained().isEmpty() || partition.isRetained(member))
                     .forEach(member -> awaited.add(name(member)));
-            if (partition.retained().isEmpty()) {
-                partition.configuration().members().stream()
-                        .filter(member -> !reachable.contains(member))
-                        .forEach(member -> awaited.add(name(member)));
-            }
         }
         return awaited;
     }
 
-    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> watch) {
-        Optional<PartitionReport> own = watch.flatMap(found -> Optional.ofNullable(found.reports.get(member.worker())));
-        Optional<PartitionReport> leader = watch.flatMap(found -> found.leaderReport(partition));
-        Optional<PeerProgress> progress = leader.flatMap(report -> report.peers().stream()
-                .filter(peer -> peer.member().equals(member))
-                .findFirst());
+    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> tracker) {
+        Optional<PartitionReport> own = tracker.map(found -> found.reports.get(member.worker()));
+        Optional<PartitionReport> leader = tracker.flatMap(found -> found.leaderReport(partition));
+        Optional<PeerProgress> progress = tracker.flatMap(found -> found.peer(partition, member));
         boolean leads = leader.isPresent() && own.equals(leader);
         long lag = leads ? 0 : lag(leader, progress);
         boolean healthy = alive(member)

@@ -37,13 +37,13 @@ final class ReportProcessor {
     /** Processes a registered worker's heartbeat; returns whether it has evidence of a failure. */
     boolean heartbeat(Heartbeat heartbeat, Now now) {
         WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
-        boolean drainingBefore = tracker.draining;
-        boolean goodBefore = tracker.healthy();
+        boolean wasDraining = tracker.draining;
+        boolean wasHealthy = tracker.healthy();
         tracker.heartbeatReceived(heartbeat, now);
         boolean newEvidence = recordFailureEvidence(tracker, heartbeat);
-        boolean changed = !workers.heartbeatReceived(tracker, now).isEmpty() || drainingBefore != tracker.draining;
+        boolean changed = workers.heartbeatReceived(tracker, now) || wasDraining != tracker.draining;
         recordReplicas(tracker, heartbeat);
-        if (changed || goodBefore != tracker.healthy()) {
+        if (changed || wasHealthy != tracker.healthy()) {
             partitions.markWorkerDirty(tracker.id);
             partitions.markPendingRepairsDirty();
         }
@@ -64,7 +64,7 @@ final class ReportProcessor {
     private void recordReplicas(WorkerTracker tracker, Heartbeat heartbeat) {
         BitSet reported = new BitSet();
         for (PartitionReport report : heartbeat.reports()) {
-            if (!exists(report.partition())) {
+            if (!state.isPartition(report.partition())) {
                 continue;
             }
             reported.set(report.partition());
@@ -77,19 +77,14 @@ final class ReportProcessor {
             }
         }
         if (heartbeat.full()) {
-            BitSet gone = (BitSet) tracker.held.clone();
-            gone.andNot(reported);
-            gone.stream().forEach(partition -> notHeld(tracker, partition));
+            BitSet dropped = (BitSet) tracker.held.clone();
+            dropped.andNot(reported);
+            dropped.stream().forEach(partition -> notHeld(tracker, partition));
             if (!tracker.fullReport) {
                 tracker.fullReport = true;
                 partitions.markWorkerDirty(tracker.id);
             }
         }
-    }
-
-    private boolean exists(int partition) {
-        return partition >= 0
-                && state.settings().map(all -> partition < all.partitions()).orElse(false);
     }
 
     /** Whether more than the progress of writes has changed. */
@@ -113,7 +108,7 @@ final class ReportProcessor {
 
     void handleReply(DirectiveReply reply) {
         Member from = reply.from();
-        if (!exists(reply.partition()) || !workers.hasCurrentDisk(from)) {
+        if (!state.isPartition(reply.partition()) || !workers.hasCurrentDisk(from)) {
             return;
         }
         PartitionTracker tracker = partitions.tracker(reply.partition());
@@ -178,8 +173,8 @@ final class ReportProcessor {
             partitions.tracker(partition).forget(worker);
             partitions.markDirty(partition);
         });
-        BitSet concerned = partitions.index().of(worker);
-        concerned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
+        BitSet assigned = partitions.index().of(worker);
+        assigned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
         tracker.restarted(now);
         workers.all().forEach(other -> other.unreachable.remove(worker));
         partitions.markWorkerDirty(worker);

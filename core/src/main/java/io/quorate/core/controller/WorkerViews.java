@@ -4,7 +4,6 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.port.ControllerService.WorkerView;
@@ -29,10 +28,7 @@ final class WorkerViews {
         SortedMap<String, Integer> leads = new TreeMap<>();
         SortedMap<String, Integer> holds = new TreeMap<>();
         for (PartitionState partition : state.partitions().values()) {
-            partition
-                    .elected()
-                    .map(ElectedLeader::leader)
-                    .ifPresent(leader -> leads.merge(leader.worker(), 1, Integer::sum));
+            partition.leader().ifPresent(leader -> leads.merge(leader.worker(), 1, Integer::sum));
             for (Member member : partition.configuration().members()) {
                 if (active.workers().hasCurrentDisk(member)) {
                     holds.merge(member.worker(), 1, Integer::sum);
@@ -46,27 +42,27 @@ final class WorkerViews {
 
     private WorkerView view(
             RegisteredWorker worker, SortedMap<String, Integer> leads, SortedMap<String, Integer> holds, Now now) {
-        WorkerTracker watch = active.workers().tracker(worker.id(), now);
+        WorkerTracker tracker = active.workers().tracker(worker.id(), now);
         return new WorkerView(
                 worker.id(),
                 worker.address(),
                 worker.disk(),
                 worker.incarnation(),
                 worker.zone(),
-                status(watch, state.drained().contains(worker.id())),
-                Math.max(0, now.millisSince(watch.silentSinceNanos)),
-                Math.min(MAX_PHI, watch.detector.phi(now.monotonicNanos())),
-                watch.skewMillis,
+                status(tracker, state.drained().contains(worker.id())),
+                Math.max(0, now.millisSince(tracker.silentSinceNanos)),
+                Math.min(MAX_PHI, tracker.detector.phi(now.monotonicNanos())),
+                tracker.skewMillis,
                 leads.getOrDefault(worker.id(), 0),
                 holds.getOrDefault(worker.id(), 0),
-                watch.software,
-                watch.diskLow);
+                tracker.software,
+                tracker.diskLow);
     }
 
-    private static Status status(WorkerTracker watch, boolean drained) {
-        return switch (watch.condition) {
-            case UP -> watch.draining || drained ? Status.DRAINING : Status.UP;
-            case UNHEARD, SUSPECTED -> Status.SUSPECTED;
+    private static Status status(WorkerTracker tracker, boolean drained) {
+        return switch (tracker.condition) {
+            case UP -> tracker.draining || drained ? Status.DRAINING : Status.UP;
+            case UNKNOWN, SUSPECTED -> Status.SUSPECTED;
             case DOWN -> Status.DOWN;
         };
     }

@@ -9,6 +9,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ public interface ControllerService {
     void submit(AdminRequest request, Consumer<Optional<String>> callback);
 
     /** Returns the predicted result of a change. Active controller only. */
-    ChangePlan plan(ChangePlan.Change question);
+    ChangePlan plan(ChangePlan.Change change);
 
     /** Returns what a salvage would discard now. Active controller only. */
     SalvagePlan salvagePlan();
@@ -190,7 +191,7 @@ public interface ControllerService {
             Optional<UUID> cluster,
             int workersUp,
             int workersRegistered,
-            java.util.SequencedMap<String, Boolean> checks,
+            SequencedMap<String, Boolean> checks,
             Software software,
             int clusterLevel,
             SortedMap<String, Software> controllers,

@@ -63,33 +63,23 @@ public final class PasswordVerifier {
     }
 
     /** The backoff after consecutive failures of one user from one address. */
-    private record Backoff(long pauseMillis, long lastNanos) {
+    private record Backoff(long delayMillis, long lastNanos) {
         static final Backoff NONE = new Backoff(0, 0);
 
         Backoff doubled(long nowNanos) {
-            return new Backoff(Math.clamp(pauseMillis * 2, MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS), nowNanos);
+            return new Backoff(Math.clamp(delayMillis * 2, MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS), nowNanos);
         }
 
         long waitMillis(long nowNanos) {
-            return pauseMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos);
+            return delayMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos);
         }
     }
 
     private final Map<String, Source> sources = new HashMap<>();
-    private final Map<String, Backoff> backoffs = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Backoff> eldest) {
-            return size() > MAX_BACKOFFS;
-        }
-    };
+    private final Map<String, Backoff> backoffs = lruMap(MAX_BACKOFFS);
 
     /** Digests that include a per-process pepper, which makes them useless elsewhere. */
-    private final Map<String, Boolean> verified = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > MAX_VERIFIED;
-        }
-    };
+    private final Map<String, Boolean> verified = lruMap(MAX_VERIFIED);
 
     private final String pepper = Secrets.newToken();
     private final Executor loop;
@@ -198,5 +188,14 @@ public final class PasswordVerifier {
                     user,
                     user);
         }
+    }
+
+    private static <V> Map<String, V> lruMap(int capacity) {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+                return size() > capacity;
+            }
+        };
     }
 }

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -81,15 +81,11 @@ public final class ControllerRecovery {
     }
 
     private void readSnapshot(MetadataLog.Listener listener) throws IOException {
-        TreeMap<Long, Path> files = new TreeMap<>();
-        for (Path file : SnapshotFiles.list(in(MetadataDirectory.STORAGE, SNAPSHOTS))) {
-            Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
-            if (name.matches()) {
-                files.put(Long.parseLong(name.group(2)), file);
-            }
-        }
-        if (!files.isEmpty()) {
-            Snapshot snapshot = SnapshotFiles.read(files.lastEntry().getValue());
+        Map.Entry<Long, Path> newest = SnapshotFiles.byIndex(
+                        SnapshotFiles.list(in(MetadataDirectory.STORAGE, SNAPSHOTS)))
+                .lastEntry();
+        if (newest != null) {
+            Snapshot snapshot = SnapshotFiles.read(newest.getValue());
             epoch = snapshot.epoch();
             index = snapshot.index();
             listener.restored(index, snapshot.state());
@@ -175,7 +171,7 @@ public final class ControllerRecovery {
                 .filter(peer -> peer.id().equals(id()))
                 .findFirst()
                 .orElseThrow();
-        LogEntryProto alone = LogEntryProto.newBuilder()
+        LogEntryProto configuration = LogEntryProto.newBuilder()
                 .setTerm(snapshot.epoch())
                 .setIndex(snapshot.index())
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
@@ -187,14 +183,14 @@ public final class ControllerRecovery {
             Files.delete(leftover);
         }
         SnapshotFiles.writeSynced(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
-        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(alone.toByteArray()));
+        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(configuration.toByteArray()));
         SnapshotFiles.writeSynced(
                 snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
                 Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.write(directory.resolve(MetadataDirectory.NEXT_STORAGE).resolve(MARKER_PREFIX + nowMillis), new byte[0]);
-        for (Path made :
+        for (Path created :
                 List.of(log, snapshots, log.resolve(".."), directory.resolve(MetadataDirectory.NEXT_STORAGE))) {
-            Directories.sync(made);
+            Directories.sync(created);
         }
     }
 }

@@ -7,6 +7,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +28,12 @@ final class VoteGuard {
     private final MetadataDirectory directory;
 
     /** How many other controllers must have reported a log. Zero for a joining controller, which knows no peers. */
-    private final int witnessesNeeded;
+    private final int reportsNeeded;
 
     /** The initial members that have not been sent a vote request yet; any of them may have the only log. */
     private final Set<String> notYetPolled = new HashSet<>();
 
-    private final Set<String> witnesses = new HashSet<>();
+    private final Set<String> peersWithLog = new HashSet<>();
     private long highestTerm;
     private boolean logExists;
     private boolean warned;
@@ -40,7 +41,7 @@ final class VoteGuard {
     VoteGuard(MetadataLogSettings settings, MetadataDirectory directory) {
         this.id = settings.controllerId();
         this.directory = directory;
-        this.witnessesNeeded = directory.isReconfigured() ? 0 : settings.peers().size() / 2 + 1;
+        this.reportsNeeded = directory.isReconfigured() ? 0 : settings.peers().size() / 2 + 1;
         this.logExists = directory.isReconfigured();
         settings.peers().forEach(peer -> notYetPolled.add(peer.id()));
         notYetPolled.remove(id);
@@ -52,7 +53,7 @@ final class VoteGuard {
             return;
         }
         if (request.getCandidateLastEntry().getTerm() > 0) {
-            witness(request.getServerRequest().getRequestorId().toStringUtf8(), request.getCandidateTerm());
+            recordLog(request.getServerRequest().getRequestorId().toStringUtf8(), request.getCandidateTerm());
         }
         if (logExists) {
             warn();
@@ -71,7 +72,7 @@ final class VoteGuard {
         notYetPolled.remove(voter);
         logExists |= request.getCandidateLastEntry().getTerm() > 0;
         if (reply.getLastEntry().getTerm() > 0) {
-            witness(voter, reply.getTerm());
+            recordLog(voter, reply.getTerm());
         }
         if (logExists || !notYetPolled.isEmpty()) {
             return reply.toBuilder()
@@ -90,8 +91,8 @@ final class VoteGuard {
     /** Throws if the leader may have been deposed by a vote that this controller has since lost. */
     synchronized void beforeFollowing(String leader, long term) throws IOException {
         if (!directory.mayVote()) {
-            witness(leader, term);
-            if (witnesses.size() < witnessesNeeded || term < highestTerm) {
+            recordLog(leader, term);
+            if (peersWithLog.size() < reportsNeeded || term < highestTerm) {
                 throw rejection();
             }
         }
@@ -100,26 +101,23 @@ final class VoteGuard {
     /** Allows voting once the log has reached the leader's commit index and an entry of the leader's own term. */
     synchronized void appended(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws IOException {
         int count = request.getEntriesCount();
-        long lastTerm = count == 0
-                ? request.getPreviousLog().getTerm()
-                : request.getEntries(count - 1).getTerm();
+        TermIndex last = count == 0
+                ? TermIndex.valueOf(request.getPreviousLog())
+                : TermIndex.valueOf(request.getEntries(count - 1));
         if (!directory.mayVote()
                 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS
-                && lastTerm == request.getLeaderTerm()
-                && (count == 0
-                                ? request.getPreviousLog().getIndex()
-                                : request.getEntries(count - 1).getIndex())
-                        >= request.getLeaderCommit()) {
+                && last.getTerm() == request.getLeaderTerm()
+                && last.getIndex() >= request.getLeaderCommit()) {
             directory.allowVoting();
             LOG.info("Controller {} has caught up with the metadata log and can now vote", id);
         }
     }
 
-    private void witness(String other, long term) {
+    private void recordLog(String other, long term) {
         logExists = true;
         highestTerm = Math.max(highestTerm, term);
-        if (witnesses.size() < witnessesNeeded) {
-            witnesses.add(other);
+        if (peersWithLog.size() < reportsNeeded) {
+            peersWithLog.add(other);
         }
     }
 

@@ -3,7 +3,6 @@ package io.quorate.server.peer;
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.Handshake.Hello;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,17 +55,12 @@ final class IncomingLinks {
 
     boolean reply(String peerId, Bytes payload) {
         IncomingLink link = byPeer.get(peerId);
-        return link != null && link.send(peerId, payload);
+        return link != null && link.send(payload);
     }
 
     boolean replyWritable(String peerId) {
         IncomingLink link = byPeer.get(peerId);
         return link != null && link.queuedBytes() < PeerLimits.WRITABLE_BELOW_BYTES;
-    }
-
-    long queuedBytes(String peerId) {
-        IncomingLink link = byPeer.get(peerId);
-        return link == null ? 0 : link.queuedBytes();
     }
 
     void tick() {
@@ -76,8 +70,6 @@ final class IncomingLinks {
 
     List<Future<Void>> finish() {
         closing = true;
-        List<Future<Void>> finished = new ArrayList<>();
-        List.copyOf(links).forEach(link -> finished.add(link.finish()));
-        return finished;
+        return List.copyOf(links).stream().map(IncomingLink::finish).toList();
     }
 }

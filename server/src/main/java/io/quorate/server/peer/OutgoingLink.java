@@ -40,7 +40,6 @@ final class OutgoingLink {
     private final String peerId;
     private final HostPort address;
     private final Backoff backoff;
-    private final PeerCounters.Counts counters;
     private final FrameQueue queue = new FrameQueue();
 
     private State state = new State.Waiting(0);
@@ -59,16 +58,11 @@ final class OutgoingLink {
         this.address = address;
         PeerSettings settings = environment.settings();
         this.backoff = new Backoff(settings.minBackoffMillis(), settings.maxBackoffMillis(), random);
-        this.counters = environment.counters().of(peerId);
         dialAfterBackoff();
     }
 
     HostPort address() {
         return address;
-    }
-
-    long queuedBytes() {
-        return queue.queuedBytes();
     }
 
     boolean writable() {
@@ -79,23 +73,14 @@ final class OutgoingLink {
         Frame frame = new Frame(Frame.Kind.REQUEST, payload);
         return switch (state) {
             case State.Up up -> {
-                boolean queued =
-                        counted(queue.offer(frame, environment.settings().maxQueuedBytes()));
+                boolean queued = queue.offer(frame, environment.settings().maxQueuedBytes());
                 up.connection().wake();
                 yield queued;
             }
-            case State.Waiting _, State.Connecting _, State.Handshaking _ -> queuedWhileDown(frame);
-            case State.Closed _ -> counted(false);
+            case State.Waiting _, State.Connecting _, State.Handshaking _ ->
+                queue.offer(frame, PeerLimits.MAX_QUEUED_WHILE_DOWN_BYTES);
+            case State.Closed _ -> false;
         };
-    }
-
-    private boolean queuedWhileDown(Frame frame) {
-        return counted(queue.offer(frame, PeerLimits.MAX_QUEUED_WHILE_DOWN_BYTES));
-    }
-
-    private boolean counted(boolean queued) {
-        counters.framesDropped += queued ? 0 : 1;
-        return queued;
     }
 
     void tick() {
@@ -124,7 +109,7 @@ final class OutgoingLink {
             }
             case State.Waiting _, State.Connecting _, State.Closed _ -> {}
         }
-        counters.framesDropped += queue.clear();
+        queue.clear();
     }
 
     /** Closes permanently after flushing the queue. */
@@ -170,16 +155,16 @@ final class OutgoingLink {
         if (!state.equals(waiting)) {
             return;
         }
-        State.Connecting dialling = new State.Connecting(waiting.attempt());
-        state = dialling;
+        State.Connecting connecting = new State.Connecting(waiting.attempt());
+        state = connecting;
         transports
                 .open(peerId, address)
-                .onSuccess(transport -> opened(dialling, transport))
-                .onFailure(failure -> connectFailed(dialling, failure));
+                .onSuccess(transport -> opened(connecting, transport))
+                .onFailure(failure -> connectFailed(connecting, failure));
     }
 
-    private void opened(State.Connecting dialling, Transport transport) {
-        if (!state.equals(dialling)) {
+    private void opened(State.Connecting connecting, Transport transport) {
+        if (!state.equals(connecting)) {
             transport.close();
             return;
         }
@@ -190,8 +175,8 @@ final class OutgoingLink {
         Future<Void> _ = connection.sendHandshake(hello);
     }
 
-    private void connectFailed(State.Connecting dialling, Throwable failure) {
-        if (!state.equals(dialling)) {
+    private void connectFailed(State.Connecting connecting, Throwable failure) {
+        if (!state.equals(connecting)) {
             return;
         }
         if (isConnectionRefused(failure)) {
@@ -228,8 +213,8 @@ final class OutgoingLink {
         report(after);
     }
 
-    private void report(LinkState how) {
-        environment.events().linkChanged(peerId, how);
+    private void report(LinkState linkState) {
+        environment.events().linkChanged(peerId, linkState);
     }
 
     private void handleHandshakeReply(State.Handshaking handshake, Frame frame) {
@@ -247,7 +232,7 @@ final class OutgoingLink {
     private void up(State.Handshaking handshake, Welcome welcome) {
         ticksUp = 0;
         state = new State.Up(handshake.connection(), welcome.self());
-        handshake.connection().establish(welcome.version(), counters);
+        handshake.connection().establish(welcome.version());
         LOG.info("{} connected to {} at {}", self(), peerId, address);
         report(new LinkState.Connected(welcome.self(), welcome.version()));
     }

@@ -2,7 +2,6 @@ package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,19 +68,14 @@ final class OutgoingLinks {
         return link != null && link.writable();
     }
 
-    long queuedBytes(String peerId) {
-        OutgoingLink link = links.get(peerId);
-        return link == null ? 0 : link.queuedBytes();
-    }
-
     void tick() {
         // Iterate over a copy: a link event may change the addresses.
         List.copyOf(links.values()).forEach(OutgoingLink::tick);
     }
 
     List<Future<Void>> finish() {
-        List<Future<Void>> finished = new ArrayList<>();
-        links.values().forEach(link -> finished.add(link.finish()));
+        List<Future<Void>> finished =
+                links.values().stream().map(OutgoingLink::finish).toList();
         links.clear();
         return finished;
     }

@@ -43,9 +43,6 @@ public interface PeerLinks {
     /** Whether the connection for {@link #reply} is up and has a short queue. */
     boolean replyWritable(String peerId);
 
-    /** Returns traffic statistics by node ID. */
-    Map<String, LinkStats> stats();
-
     /** The bound listen address, or empty if this node does not listen. */
     Optional<HostPort> listeningAt();
 

@@ -85,26 +85,26 @@ public final class SecureLinks implements Certificates {
         nodeTls.ifPresent(tls -> tls.offer(pipeline, REDIS_REJECTION));
     }
 
-    /** For requests to controllers. */
+    /** Returns the dialer for requests to controllers. */
     public Dialer controllers() {
-        return dialling(subject -> subject.kind() == Kind.CONTROLLER);
+        return dialer(subject -> subject.kind() == Kind.CONTROLLER);
     }
 
-    /** For requests to controllers and workers. */
+    /** Returns the dialer for requests to controllers and workers. */
     public Dialer nodes() {
-        return dialling(subject -> subject.kind() != Kind.USER);
+        return dialer(subject -> subject.kind() != Kind.USER);
     }
 
-    private Dialer dialling(Predicate<Subject> expected) {
+    private Dialer dialer(Predicate<Subject> expected) {
         return nodeTls.<Dialer>map(tls -> tls.connector(expected)::open).orElse(Dialer.PLAINTEXT);
     }
 
-    /** For incoming and outgoing peer links. */
+    /** Returns the mTLS policy of incoming and outgoing peer links. */
     public PeerTls peers() {
         return nodeTls.<PeerTls>map(Peers::new).orElse(PeerTls.NONE);
     }
 
-    /** For Raft traffic between controllers. */
+    /** Returns the mTLS policy of Raft traffic between controllers. */
     public GroupTls group() {
         return nodeTls.<GroupTls>map(Group::new).orElse(GroupTls.NONE);
     }
@@ -163,8 +163,8 @@ public final class SecureLinks implements Certificates {
         @Override
         public Future<NetSocket> dial(
                 String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt) {
-            TlsConnector calls = tls.connector(new Subject(Kind.WORKER, peerId)::equals);
-            return calls.open(address.toString(), attempt).compose(this::admitted);
+            TlsConnector connector = tls.connector(new Subject(Kind.WORKER, peerId)::equals);
+            return connector.open(address.toString(), attempt).compose(this::admitted);
         }
 
         private Future<NetSocket> admitted(NetSocket socket) {

@@ -8,18 +8,19 @@ import io.quorate.core.log.IdempotencyIds;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Unique IDs of idempotent writes. */
+/** Derives a unique ID for an idempotent write from its idempotency key or its session and sequence number. */
 public final class WriteIds {
     private WriteIds() {}
 
     public static Optional<Bytes> of(WriteRequest request) {
         return request.name().map(name -> switch (name) {
             case IdempotencyKey key -> key.id();
-            case SessionSequence numbered -> numbered(IdempotencyIds.of(numbered), numbered.sequence());
+            case SessionSequence sessionWriteId ->
+                sessionWriteId(IdempotencyIds.of(sessionWriteId), sessionWriteId.sequence());
         });
     }
 
-    static Bytes numbered(Bytes session, long sequence) {
+    static Bytes sessionWriteId(Bytes session, long sequence) {
         return Bytes.wrap(ByteBuffer.allocate(session.length() + Long.BYTES)
                 .put(session.asBuffer())
                 .putLong(sequence)

@@ -1,8 +1,8 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.message.DirectiveReply;
@@ -152,7 +152,7 @@ public final class Coverage {
         rareEvents.merge(rareEvent, 1L, Long::sum);
     }
 
-    void answered(DirectiveReply response) {
+    void onDirectiveReply(DirectiveReply response) {
         if (response instanceof DirectiveReply.Fenced done) {
             Fenced before = fenced.get(done.partition());
             if (before == null || before.term() < done.term()) {
@@ -246,25 +246,22 @@ public final class Coverage {
     private void stepsOf(PartitionState partition, Set<Step> steps) {
         boolean election = partition.elected().isEmpty();
         addIf(steps, Step.ELECTION, election);
-        addIf(steps, Step.MINORITY_FENCED, election && minorityAnswered(partition));
+        addIf(steps, Step.MINORITY_FENCED, election && minorityReplied(partition));
         addIf(steps, Step.SEVERAL_CONFIGURATIONS, partition.retained().size() > 1);
         addIf(steps, Step.LEARNING, partition.inLearningPhase());
         addIf(steps, Step.NEW_CONFIGURATION, partition.inLastPhase() && !partition.established());
     }
 
-    private boolean minorityAnswered(PartitionState partition) {
+    private boolean minorityReplied(PartitionState partition) {
         Fenced replies = fenced.get(partition.partition());
         return replies != null
                 && replies.term() == partition.term()
                 && partition.retained().stream()
                         .map(RetainedConfiguration::configuration)
-                        .anyMatch(each -> answered(each, replies) > 0 && answered(each, replies) < each.fenceQuorum());
-    }
-
-    private static long answered(Configuration configuration, Fenced replies) {
-        return configuration.members().stream()
-                .filter(replies.members()::contains)
-                .count();
+                        .anyMatch(each -> {
+                            long count = ControllerRules.count(each, replies.members());
+                            return count > 0 && count < each.fenceQuorum();
+                        });
     }
 
     private static void addIf(Set<Step> steps, Step step, boolean holds) {

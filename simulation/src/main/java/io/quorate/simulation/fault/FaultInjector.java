@@ -1,6 +1,7 @@
 package io.quorate.simulation.fault;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.check.DurabilityCheck;
@@ -22,11 +23,11 @@ import java.util.random.RandomGenerator;
 public final class FaultInjector {
     private static final int MAX_REPLICAS = 5;
     private static final int MAX_CRASH_LOOP = 4;
-    private static final long HOURS_MILLIS = 6 * 3_600_000;
-    private static final List<Long> CLOCK_ERRORS_MILLIS = List.of(60L, 60L, 5_000L, HOURS_MILLIS);
+    private static final long MAX_CLOCK_STEP_MILLIS = 6 * 3_600_000;
+    private static final List<Long> CLOCK_ERRORS_MILLIS = List.of(60L, 60L, 5_000L, MAX_CLOCK_STEP_MILLIS);
     private static final long PROPAGATION_MICROS = 20_000;
     private static final long IMMEDIATE_MICROS = 60_000;
-    private static final long SHORT_MICROS = 1_500_000;
+    private static final long SHORT_OUTAGE_MICROS = 1_500_000;
     private static final long TIMEOUT_NANOS = 3_000 * Now.NANOS_PER_MILLI;
 
     private final SimulatedCluster cluster;
@@ -68,30 +69,19 @@ public final class FaultInjector {
 
     /** A cluster-wide fault ignores the worker that triggered it. */
     private void inject(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
-        if (planned.kind().isClusterWide()) {
-            injectIntoCluster(planned, random);
-        } else {
-            injectIntoWorker(planned, worker, random);
-        }
-    }
-
-    private void injectIntoCluster(FaultPlan.Planned planned, RandomGenerator random) {
         FaultKind kind = planned.kind();
-        cluster.coverage().recordFault(kind, cluster.controllers().decided());
-        time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
-        injectIntoCluster(kind, random);
-    }
-
-    private void injectIntoWorker(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
-        cluster.coverage()
-                .recordFault(
-                        planned.kind(),
-                        worker.member(),
-                        worker.core(),
-                        worker.disk().hasUnsynced(),
-                        cluster.controllers().decided());
-        time.publish(new Event.FaultInjected(planned.number(), planned.kind().cliName(), Optional.of(worker.id)));
-        injectIntoWorker(planned.kind(), worker, random);
+        ClusterState state = cluster.controllers().decided();
+        if (kind.isClusterWide()) {
+            cluster.coverage().recordFault(kind, state);
+            time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
+            injectIntoCluster(kind, random);
+        } else {
+            cluster.coverage()
+                    .recordFault(
+                            kind, worker.member(), worker.core(), worker.disk().hasUnsynced(), state);
+            time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.of(worker.id)));
+            injectIntoWorker(kind, worker, random);
+        }
     }
 
     /** Arms a fault for the first worker that reaches the step. It is dropped after a timeout. */
@@ -127,15 +117,16 @@ public final class FaultInjector {
             case LOST_CONTROLLERS -> loseControllers(random);
             case JOIN -> cluster.join();
             case ALL_CLOCKS ->
-                time.wallOffset(random.nextInt(3) == 0 ? 0 : random.nextLong(-HOURS_MILLIS, HOURS_MILLIS));
+                time.wallOffset(
+                        random.nextInt(3) == 0 ? 0 : random.nextLong(-MAX_CLOCK_STEP_MILLIS, MAX_CLOCK_STEP_MILLIS));
             case SPLIT -> links.split(random);
-            default -> cluster.workers().forEach(each -> crash(each, 1_000, SHORT_MICROS, random));
+            default -> cluster.workers().forEach(each -> crash(each, 1_000, SHORT_OUTAGE_MICROS, random));
         }
     }
 
     private void injectIntoWorker(FaultKind kind, SimulatedWorker worker, RandomGenerator random) {
         switch (kind) {
-            case CRASH -> crash(worker, 1_000, random.nextBoolean() ? IMMEDIATE_MICROS : SHORT_MICROS, random);
+            case CRASH -> crash(worker, 1_000, random.nextBoolean() ? IMMEDIATE_MICROS : SHORT_OUTAGE_MICROS, random);
             case CRASH_OTHERS -> {
                 if (random.nextBoolean()) {
                     links.isolateFromAll(worker, random);
@@ -213,7 +204,7 @@ public final class FaultInjector {
     private void restart(String process, RandomGenerator random) {
         cluster.workers().stream()
                 .filter(worker -> worker.id.equals(process))
-                .forEach(worker -> crash(worker, 1_000, SHORT_MICROS, random));
+                .forEach(worker -> crash(worker, 1_000, SHORT_OUTAGE_MICROS, random));
         cluster.controllers().all().stream()
                 .filter(controller -> controller.id.equals(process))
                 .forEach(controller -> crash(controller, random));
@@ -264,7 +255,7 @@ public final class FaultInjector {
                 worker.loseDisk(cluster.newDisk());
             }
             durability.checkAll();
-            later(random, 1_000, SHORT_MICROS, () -> startIfDown(worker));
+            later(random, 1_000, SHORT_OUTAGE_MICROS, () -> startIfDown(worker));
         }
     }
 
@@ -323,7 +314,7 @@ public final class FaultInjector {
             worker.crash();
             worker.restoreImage(image);
             durability.checkAll();
-            later(random, 1_000, SHORT_MICROS, () -> crashLoop(worker, random.nextInt(MAX_CRASH_LOOP)));
+            later(random, 1_000, SHORT_OUTAGE_MICROS, () -> crashLoop(worker, random.nextInt(MAX_CRASH_LOOP)));
         }
     }
 

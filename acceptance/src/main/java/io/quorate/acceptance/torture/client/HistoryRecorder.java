@@ -9,15 +9,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
@@ -29,7 +28,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final Path file;
     private final BufferedWriter lines;
     private final AtomicLong ids = new AtomicLong();
-    private final Map<String, Map<String, LongAdder>> tally = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Long>> counts = new ConcurrentSkipListMap<>();
 
     public HistoryRecorder(Path file) {
         this.file = file;
@@ -47,8 +46,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Executes an idempotent write, retrying on the next worker while its outcome is unknown. */
-    Operation callOnce(KvClient kv, int client, List<String> workers, String key, Call call) {
-        return write(client, key, call, () -> kv.callOnce(workers, key, call));
+    Operation callIdempotent(KvClient kv, int client, List<String> workers, String key, Call call) {
+        return write(client, key, call, () -> kv.callIdempotent(workers, key, call));
     }
 
     /** Records a restore as one read of every key that was used or restored, and returns the number of reads. */
@@ -62,27 +61,27 @@ public final class HistoryRecorder implements AutoCloseable {
                     state.name(),
                     key,
                     new Call.Read(),
-                    state.beganNanos(),
-                    state.endedNanos(),
+                    state.startNanos(),
+                    state.endNanos(),
                     found));
         }
         return keys.size();
     }
 
-    private Operation write(int client, String key, Call call, Supplier<Result> made) {
+    private Operation write(int client, String key, Call call, Supplier<Result> action) {
         long startNanos = System.nanoTime();
-        Result result = made.get();
+        Result result = action.get();
         long endNanos = result instanceof Result.Unknown ? Operation.NEVER : System.nanoTime();
         Operation operation =
                 new Operation(ids.incrementAndGet(), "client-" + client, key, call, startNanos, endNanos, result);
         count(operation);
-        if (!isUnansweredRead(operation)) {
+        if (!isFailedRead(operation)) {
             write(operation);
         }
         return operation;
     }
 
-    private static boolean isUnansweredRead(Operation operation) {
+    private static boolean isFailedRead(Operation operation) {
         return operation.call() instanceof Call.Read && !(operation.result() instanceof Result.ReadValue);
     }
 
@@ -99,9 +98,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private void count(Operation operation) {
-        tally.computeIfAbsent(name(operation.call()), _ -> new ConcurrentHashMap<>())
-                .computeIfAbsent(name(operation), _ -> new LongAdder())
-                .increment();
+        counts.computeIfAbsent(name(operation.call()), _ -> new ConcurrentSkipListMap<>())
+                .merge(name(operation), 1L, Long::sum);
     }
 
     private static String name(Call call) {
@@ -116,7 +114,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private static String name(Operation operation) {
-        if (isUnansweredRead(operation)) {
+        if (isFailedRead(operation)) {
             return "unanswered";
         }
         return switch (operation.result()) {
@@ -129,14 +127,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Returns the operation counts by type and outcome. */
-    public Map<String, Map<String, Long>> tally() {
-        Map<String, Map<String, Long>> sums = new TreeMap<>();
-        tally.forEach((call, endings) -> {
-            Map<String, Long> each = new TreeMap<>();
-            endings.forEach((ending, count) -> each.put(ending, count.sum()));
-            sums.put(call, each);
-        });
-        return sums;
+    public Map<String, Map<String, Long>> counts() {
+        return Collections.unmodifiableMap(counts);
     }
 
     /** Flushes and closes the history file. */

@@ -33,16 +33,12 @@ public final class ControllerView {
 
     /** Returns the partition status from the first controller that responds. */
     public PartitionHealth partitionHealth() {
-        return cluster.controllerIds().stream()
-                .flatMap(id -> get(id, "/partitions").stream())
-                .findFirst()
-                .map(document -> PartitionHealth.of(document, cluster.partitions()))
-                .orElse(PartitionHealth.UNKNOWN);
+        return getFromAny("/partitions").map(PartitionHealth::of).orElse(PartitionHealth.UNKNOWN);
     }
 
     /** Returns the active controller, if it is reachable. Standby controllers forward the request. */
     public Optional<String> active() {
-        return cluster.controllerIds().stream()
+        return RunPlan.CONTROLLERS.stream()
                 .flatMap(id -> get(id, "/health").stream())
                 .filter(health -> health.path("active").asBoolean(false))
                 .map(health -> health.path("id").asString(""))
@@ -50,59 +46,45 @@ public final class ControllerView {
     }
 
     /** Starts a backup and returns whether the controller accepted the request. */
-    public boolean startBackup(Map<String, ?> wanted) {
+    public boolean startBackup(Map<String, ?> request) {
         return active().flatMap(id -> send(to(id, "/admin/backup")
                         .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(MAPPER.writeValueAsString(wanted)))))
+                        .POST(BodyPublishers.ofString(MAPPER.writeValueAsString(request)))))
                 .isPresent();
     }
 
     /** Returns the time of the newest restore point, if a controller reports one. */
     public Optional<Instant> newestRestorePoint() {
-        return cluster.controllerIds().stream()
-                .flatMap(id -> get(id, "/admin/backup").stream())
-                .findFirst()
-                .flatMap(standing -> standing.at("/backup/newest").stringValueOpt())
+        return getFromAny("/admin/backup")
+                .flatMap(health -> health.at("/backup/newest").stringValueOpt())
                 .map(Instant::parse);
     }
 
     /** Returns the number of workers that are up, or 0 if no controller responds. */
-    private int workersUp() {
-        int up = 0;
-        for (JsonNode worker : cluster.controllerIds().stream()
-                .flatMap(id -> get(id, "/workers").stream())
-                .findFirst()
-                .map(document -> document.path("workers"))
-                .orElseGet(MAPPER::createArrayNode)) {
-            if (worker.path("status").asString("").equals("up")) {
-                up++;
-            }
-        }
-        return up;
+    private long workersUp() {
+        return getFromAny("/workers").stream()
+                .flatMap(document -> document.path("workers").valueStream())
+                .filter(worker -> worker.path("status").asString("").equals("up"))
+                .count();
     }
 
     /**
      * Waits until all partitions are healthy and all workers are up. Returns the remaining problem, or an empty string.
      */
-    public String awaitHealthy(Duration limit) {
-        return awaitWhole(limit, cluster.workerIds().size());
-    }
-
-    /** Waits until all partitions are healthy and at least {@code workersWanted} workers are up. */
-    String awaitWhole(Duration limit, int workersWanted) {
-        String[] missing = {""};
-        await(limit, () -> {
+    public String awaitHealthy(Duration timeout) {
+        String[] problem = {""};
+        await(timeout, () -> {
             PartitionHealth now = partitionHealth();
-            int up = now.isHealthy() ? workersUp() : 0;
-            missing[0] = now.isHealthy() && up < workersWanted ? up + " workers are up" : now.missing();
-            return missing[0].isEmpty();
+            long up = now.isHealthy() ? workersUp() : 0;
+            problem[0] = now.isHealthy() && up < RunPlan.WORKERS.size() ? up + " workers are up" : now.problem();
+            return problem[0].isEmpty();
         });
-        return missing[0];
+        return problem[0];
     }
 
     /** Polls a condition and returns whether it became true within the limit. */
-    public static boolean await(Duration limit, BooleanSupplier condition) {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+    public static boolean await(Duration timeout, BooleanSupplier condition) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
                 return false;
@@ -115,6 +97,13 @@ public final class ControllerView {
         return send(to(id, path));
     }
 
+    /** Returns the document from the first controller that serves it. */
+    private Optional<JsonNode> getFromAny(String path) {
+        return RunPlan.CONTROLLERS.stream()
+                .flatMap(id -> get(id, path).stream())
+                .findFirst();
+    }
+
     private HttpRequest.Builder to(String id, String path) {
         return HttpRequest.newBuilder(URI.create(cluster.address(id) + path)).timeout(REQUEST_TIMEOUT);
     }
@@ -123,7 +112,7 @@ public final class ControllerView {
         try {
             HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
             return response.statusCode() == 200 ? Optional.of(MAPPER.readTree(response.body())) : Optional.empty();
-        } catch (IOException | JacksonException unanswered) {
+        } catch (IOException | JacksonException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

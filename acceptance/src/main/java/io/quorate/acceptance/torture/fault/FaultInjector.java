@@ -4,7 +4,7 @@ import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
 import io.quorate.acceptance.torture.cluster.PartitionHealth;
-import io.quorate.acceptance.torture.cluster.TortureEnvironment;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.machine.Network;
@@ -22,71 +22,71 @@ import java.util.SplittableRandom;
 
 /** Injects faults of each type. */
 public final class FaultInjector {
-    private static final Duration REPLACED_LIMIT = Duration.ofSeconds(40);
+    private static final Duration REPLACEMENT_TIMEOUT = Duration.ofSeconds(40);
     private static final long LEFT_ON_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
 
     private final TorturedCluster cluster;
     private final ControllerView view;
     private final NetworkPartitions cuts;
     private final Optional<SmallDisk> smallDisk;
-    private final Violations findings;
+    private final Violations violations;
 
     public FaultInjector(
             TorturedCluster cluster,
             ControllerView view,
             Network network,
             Optional<SmallDisk> smallDisk,
-            Violations findings) {
+            Violations violations) {
         this.cluster = cluster;
         this.view = view;
-        this.cuts = new NetworkPartitions(cluster, network);
+        this.cuts = new NetworkPartitions(network);
         this.smallDisk = smallDisk;
-        this.findings = findings;
+        this.violations = violations;
     }
 
     /**
      * Injects a fault.
      *
      * @param random determines the target and the duration
-     * @param spared nodes that must not be targeted
+     * @param excluded nodes that must not be targeted
      */
-    ActiveFault inject(FaultType kind, SplittableRandom random, Set<String> spared) {
+    ActiveFault inject(FaultType kind, SplittableRandom random, Set<String> excluded) {
         return switch (kind) {
-            case KILL -> kill(random, worker(random, spared));
+            case KILL -> kill(random, worker(random, excluded));
             case KILL_ALL -> killAll(random);
-            case KILL_CONTROLLER -> killController(random, activeController(random, spared));
-            case PAUSE -> pause(kind, random, worker(random, spared));
-            case PAUSE_CONTROLLER -> pause(kind, random, controller(random, spared));
-            case LOSE_DISK -> loseDisk(random, worker(random, spared));
+            case KILL_CONTROLLER -> killController(random, activeController(random, excluded));
+            case PAUSE -> pause(kind, random, worker(random, excluded));
+            case PAUSE_CONTROLLER -> pause(kind, random, controller(random, excluded));
+            case LOSE_DISK -> loseDisk(random, worker(random, excluded));
             case OLD_DISK -> oldDisk(random);
-            case RESTART -> restart(random, worker(random, spared));
-            case CUT -> cuts.begin(random, worker(random, spared), activeController(random, spared));
+            case RESTART -> restart(random, worker(random, excluded));
+            case CUT -> cuts.begin(random, worker(random, excluded), activeController(random, excluded));
             case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
             case TARGET_AWAY -> targetAway(random);
         };
     }
 
-    private NodeUnderTest worker(SplittableRandom random, Set<String> spared) {
-        return oneOf(cluster.workerIds(), random, spared);
+    private NodeUnderTest worker(SplittableRandom random, Set<String> excluded) {
+        return oneOf(RunPlan.WORKERS, random, excluded);
     }
 
-    private NodeUnderTest controller(SplittableRandom random, Set<String> spared) {
-        NodeUnderTest active = activeController(random, spared);
-        NodeUnderTest any = oneOf(cluster.controllerIds(), random, spared);
+    private NodeUnderTest controller(SplittableRandom random, Set<String> excluded) {
+        NodeUnderTest active = activeController(random, excluded);
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
         return random.nextInt(3) > 0 ? active : any;
     }
 
-    private NodeUnderTest activeController(SplittableRandom random, Set<String> spared) {
-        NodeUnderTest any = oneOf(cluster.controllerIds(), random, spared);
+    private NodeUnderTest activeController(SplittableRandom random, Set<String> excluded) {
+        NodeUnderTest any = oneOf(RunPlan.CONTROLLERS, random, excluded);
         return view.active()
-                .filter(id -> !spared.contains(id))
+                .filter(id -> !excluded.contains(id))
                 .map(cluster::node)
                 .orElse(any);
     }
 
-    private NodeUnderTest oneOf(List<String> ids, SplittableRandom random, Set<String> spared) {
+    private NodeUnderTest oneOf(List<String> ids, SplittableRandom random, Set<String> excluded) {
         List<String> candidates =
-                ids.stream().filter(id -> !spared.contains(id)).toList();
+                ids.stream().filter(id -> !excluded.contains(id)).toList();
         return cluster.node(candidates.get(random.nextInt(candidates.size())));
     }
 
@@ -95,28 +95,36 @@ public final class FaultInjector {
         long millis = random.nextLong(500, 5_000);
         long from = System.nanoTime();
         worker.kill();
-        Runnable hold = untilReplaced ? () -> awaitReplaced(worker.id()) : lasting(millis);
-        String what = "kill -9 of " + worker.id() + (untilReplaced ? " until it is replaced" : lasts(millis));
-        return new ActiveFault(FaultType.KILL, what, Set.of(worker.id()), from, hold, worker::start);
+        String what = "kill -9 of " + worker.id();
+        Set<String> affected = Set.of(worker.id());
+        return untilReplaced
+                ? new ActiveFault(
+                        FaultType.KILL,
+                        what + " until it is replaced",
+                        affected,
+                        from,
+                        () -> awaitReplaced(worker.id()),
+                        worker::start)
+                : ActiveFault.timed(FaultType.KILL, what, affected, from, millis, worker::start);
     }
 
     private void awaitReplaced(String worker) {
-        ControllerView.await(REPLACED_LIMIT, () -> {
-            PartitionHealth standing = view.partitionHealth();
-            return standing.isHealthy()
-                    && standing.replicas().values().stream().noneMatch(replicas -> replicas.contains(worker));
+        ControllerView.await(REPLACEMENT_TIMEOUT, () -> {
+            PartitionHealth health = view.partitionHealth();
+            return health.isHealthy()
+                    && health.replicas().values().stream().noneMatch(replicas -> replicas.contains(worker));
         });
     }
 
     private ActiveFault killAll(SplittableRandom random) {
         long millis = random.nextLong(100, 2_000);
         cluster.killAll();
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.KILL_ALL,
-                "kill -9 of all processes" + lasts(millis),
+                "kill -9 of all processes",
                 Set.of(),
                 ActiveFault.FROM_HEAL,
-                lasting(millis),
+                millis,
                 cluster::startAll);
     }
 
@@ -124,25 +132,20 @@ public final class FaultInjector {
         long millis = random.nextLong(500, 8_000);
         long from = System.nanoTime();
         controller.kill();
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.KILL_CONTROLLER,
-                "kill -9 of the controller " + controller.id() + lasts(millis),
+                "kill -9 of the controller " + controller.id(),
                 Set.of(controller.id()),
                 from,
-                lasting(millis),
+                millis,
                 controller::start);
     }
 
     private ActiveFault pause(FaultType kind, SplittableRandom random, NodeUnderTest node) {
         long millis = random.nextLong(300, random.nextBoolean() ? 1_500 : 8_000);
         node.pause();
-        return new ActiveFault(
-                kind,
-                "SIGSTOP of " + node.id() + lasts(millis),
-                Set.of(node.id()),
-                System.nanoTime(),
-                lasting(millis),
-                node::resume);
+        return ActiveFault.timed(
+                kind, "SIGSTOP of " + node.id(), Set.of(node.id()), System.nanoTime(), millis, node::resume);
     }
 
     private ActiveFault loseDisk(SplittableRandom random, NodeUnderTest worker) {
@@ -150,12 +153,12 @@ public final class FaultInjector {
         long from = System.nanoTime();
         worker.kill();
         worker.loseDisk();
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.LOSE_DISK,
-                "loss of the disk of " + worker.id() + lasts(millis),
+                "loss of the disk of " + worker.id(),
                 Set.of(worker.id()),
                 from,
-                lasting(millis),
+                millis,
                 worker::start);
     }
 
@@ -185,7 +188,7 @@ public final class FaultInjector {
                 .formatted(restored.id(), behind.id(), current.id());
         return new ActiveFault(
                 FaultType.OLD_DISK,
-                what + lasts(millis),
+                what + ActiveFault.forDuration(millis),
                 Set.of(restored.id(), behind.id(), current.id()),
                 from,
                 hold,
@@ -196,34 +199,29 @@ public final class FaultInjector {
         long millis = random.nextLong(0, 3_000);
         long from = System.nanoTime();
         if (!worker.stop()) {
-            findings.violation(worker.id() + " did not shut down gracefully in time");
+            violations.violation(worker.id() + " did not shut down gracefully in time");
         }
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.RESTART,
-                "graceful shutdown of " + worker.id() + lasts(millis),
+                "graceful shutdown of " + worker.id(),
                 Set.of(worker.id()),
                 from,
-                lasting(millis),
+                millis,
                 worker::start);
     }
 
     private ActiveFault fillDisk(SplittableRandom random, SmallDisk disk) {
         boolean completely = random.nextBoolean();
         long millis = random.nextLong(2_000, 6_000);
-        NodeUnderTest worker = cluster.node(TortureEnvironment.onSmallDisk(cluster.workerIds()));
+        NodeUnderTest worker = cluster.node(RunPlan.SMALL_DISK_WORKER);
         long from = System.nanoTime();
         if (completely) {
             worker.allowExit();
         }
         disk.fill(completely ? 0 : LEFT_ON_DISK_BYTES);
         String how = completely ? " completely full" : " filled beyond its reserve";
-        return new ActiveFault(
-                FaultType.FILL_DISK,
-                "disk of " + worker.id() + how + lasts(millis),
-                Set.of(worker.id()),
-                from,
-                lasting(millis),
-                () -> {
+        return ActiveFault.timed(
+                FaultType.FILL_DISK, "disk of " + worker.id() + how, Set.of(worker.id()), from, millis, () -> {
                     disk.free();
                     worker.restartAfterAllowedExit();
                 });
@@ -234,12 +232,12 @@ public final class FaultInjector {
         Path target = cluster.backupTarget();
         Path away = target.resolveSibling("backup-away");
         move(target, away);
-        return new ActiveFault(
+        return ActiveFault.timed(
                 FaultType.TARGET_AWAY,
-                "backup target unavailable" + lasts(millis),
+                "backup target unavailable",
                 Set.of(),
                 System.nanoTime(),
-                lasting(millis),
+                millis,
                 () -> move(away, target));
     }
 
@@ -249,13 +247,5 @@ public final class FaultInjector {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    static String lasts(long millis) {
-        return " for %.1f s".formatted(millis / 1e3);
-    }
-
-    static Runnable lasting(long millis) {
-        return () -> Pause.millis(millis);
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs an operating system command with a timeout. */
 final class SystemCommand {
-    private static final long LIMIT_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private SystemCommand() {}
 
@@ -20,23 +20,19 @@ final class SystemCommand {
      *
      * @param output stdout and stderr, trimmed
      */
-    record ExitResult(int exitCode, String output) {
-        boolean isDone() {
-            return exitCode == 0;
-        }
-    }
+    record ExitResult(int exitCode, String output) {}
 
     /** Runs the command. The exit code is 127 if it is not installed. */
-    static ExitResult run(String... words) {
+    static ExitResult run(String... command) {
         try {
-            Process process = new ProcessBuilder(List.of(words))
+            Process process = new ProcessBuilder(List.of(command))
                     .redirectErrorStream(true)
                     .redirectInput(new File("/dev/null"))
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return new ExitResult(124, String.join(" ", words) + " timed out");
+                return new ExitResult(124, String.join(" ", command) + " timed out");
             }
             return new ExitResult(process.exitValue(), output);
         } catch (IOException notThere) {
@@ -48,19 +44,21 @@ final class SystemCommand {
     }
 
     /** Runs the command and throws if it does not succeed. */
-    static void runOrThrow(String... words) {
-        ExitResult ended = run(words);
-        if (!ended.isDone()) {
-            throw new IllegalStateException("'" + String.join(" ", words) + "' failed: " + ended.output());
+    static void runOrThrow(String... command) {
+        ExitResult result = run(command);
+        if (result.exitCode() != 0) {
+            throw new IllegalStateException("'" + String.join(" ", command) + "' failed: " + result.output());
         }
     }
 
-    /** Whether the program is on the PATH. */
-    static boolean exists(String name) {
+    /** Throws {@link IllegalStateException} if the program is not on the PATH. */
+    static void requireProgram(String name) {
         String path = System.getenv("PATH");
-        return path != null
-                && Arrays.stream(path.split(File.pathSeparator))
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
+        if (path == null
+                || Arrays.stream(path.split(File.pathSeparator))
+                        .noneMatch(directory -> Files.isExecutable(Path.of(directory, name)))) {
+            throw new IllegalStateException("the program '" + name + "' is not on the PATH");
+        }
     }
 
     static boolean isRoot() {

@@ -1,8 +1,6 @@
 package io.quorate.cli.command.access;
 
-import io.quorate.api.Problem;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
@@ -30,7 +28,7 @@ public final class RoleCommands extends CommandGroup {
     /** Fails like a request that the controller rejected, but with a message in terms of the command line. */
     static void require(boolean valid, String message) throws RequestFailedException {
         if (!valid) {
-            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, message);
+            throw RequestFailedException.badRequest(message);
         }
     }
 
@@ -82,7 +80,7 @@ public final class RoleCommands extends CommandGroup {
 
         @Override
         protected void run(AdminClient admin, Output out) throws RequestFailedException {
-            admin.delete("/admin/roles/" + ClusterClient.encoded(name));
+            admin.delete("/admin/roles/" + AdminClient.encoded(name));
             out.print("deleted role " + name, Map.of("deleted", name));
         }
     }

@@ -1,6 +1,5 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
@@ -29,19 +28,19 @@ public final class SalvageCommand extends AdminCommand {
     private boolean confirmed;
 
     @Parameters(paramLabel = "ID", description = "With --yes: exactly the workers that the plan lists as lost.")
-    private List<String> gone = List.of();
+    private List<String> lostWorkers = List.of();
 
     @Override
     protected void run(AdminClient admin, Output out) throws RequestFailedException {
         Salvage plan = confirmed
-                ? admin.post(PATH, new AdminRequest.Salvage(gone), Salvage.class)
+                ? admin.post(PATH, new AdminRequest.Salvage(lostWorkers), Salvage.class)
                 : admin.get(PATH, Salvage.class);
         if (plan.problem().isPresent()) {
             if (!out.isJson() && (!plan.losses().isEmpty() || !plan.warnings().isEmpty())) {
                 out.line(text(plan, "Nothing was changed, and this plan cannot run yet."));
             }
-            throw RequestFailedException.notApplied(
-                    Problem.BAD_REQUEST, Sentence.terminated(plan.problem().get()));
+            throw RequestFailedException.badRequest(
+                    Sentence.terminated(plan.problem().get()));
         }
         String next = confirmed
                 ? "The salvage is complete. 'quorate status' keeps a record of it."

@@ -6,7 +6,6 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.CredentialsFile;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
@@ -19,8 +18,6 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.client.http.CaCertificates;
-import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.access.Secrets;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
@@ -127,17 +124,14 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         try (AdminClient client = administrator()) {
             requireExclusive(client);
             new BackupOperations(client, _ -> {}).restore(target, restorePoint.location());
-        } catch (RequestFailedException refused) {
-            throw new CommandFailedException("The restore test failed: " + refused.getMessage());
+        } catch (RequestFailedException failure) {
+            throw new CommandFailedException("The restore test failed: " + failure.getMessage());
         }
     }
 
     AdminClient administrator() throws CommandFailedException {
-        ConnectionSecurity trust = ConnectionSecurity.of(
-                Optional.of(CaCertificates.trusted(secrets().caCertificate())),
-                Optional.of(CredentialsFile.read(secrets().credentials()).credentials()),
-                List.of());
-        return new AdminClient(new ClusterClient(plan().controllerAddresses(), TIMEOUT, trust));
+        return new AdminClient(
+                plan().controllerAddresses(), TIMEOUT, securityFiles().connectionSecurity());
     }
 
     /**
@@ -180,7 +174,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     }
 
     /** Returns the cluster's CA certificate and administrator token. */
-    SecurityFiles secrets() {
+    SecurityFiles securityFiles() {
         return new SecurityFiles(directory);
     }
 
@@ -188,10 +182,10 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     public void list(Consumer<ListedKey> each) throws CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder()
                 .address(plan().controllerAddresses().getFirst())
-                .certificateAuthority(secrets().caCertificate())
+                .certificateAuthority(securityFiles().caCertificate())
                 .deadline(TIMEOUT)
                 .attemptLimit(TIMEOUT);
-        CredentialsFile.read(secrets().credentials()).addTo(builder);
+        CredentialsFile.read(securityFiles().credentials()).addTo(builder);
         try (QuorateClient client = builder.build()) {
             client.list(ListOptions.of(Bytes.EMPTY).withValues()).forEach(each);
         }
@@ -225,12 +219,6 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
                         ? OptionalLong.empty()
                         : OptionalLong.of(record.expiresMillis()));
     }
-
-    @Override
-    public void nodeExited(String id, String line) {}
-
-    @Override
-    public void changed(String line) {}
 
     @Override
     public void close() {

@@ -1,13 +1,11 @@
 package io.quorate.cli.command.key;
 
-import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.routing.Router;
-import io.quorate.server.config.InvalidSettingsException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,18 +18,13 @@ final class WorkerOption {
             description = "The worker to send requests to. Default: chosen from the partition map.")
     private @Nullable String worker;
 
-    QuorateClient client(ControllerOption controller)
-            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
-        return client(controller, _ -> {});
-    }
-
     /**
      * Returns a client for the given worker or, without {@code --worker}, for the whole cluster.
      *
      * @param settings overrides the client's defaults
      */
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
+            throws RequestFailedException, CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder().maxResponseBytes(ValueFile.MAX_BYTES);
         try {
             if (worker == null) {
@@ -41,7 +34,7 @@ final class WorkerOption {
             }
             controller.configureSecurity(builder);
         } catch (IllegalArgumentException noAddress) {
-            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, String.valueOf(noAddress.getMessage()));
+            throw RequestFailedException.badRequest(String.valueOf(noAddress.getMessage()));
         }
         settings.accept(builder);
         return builder.build();

@@ -53,9 +53,9 @@ public final class Lab implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailedException, InterruptedException {
-        String run = run();
+        String fragment = fragment();
         if (port < 0 || port > MAX_PORT) {
-            throw new CommandFailedException(ExitCode.USAGE, "--port must be from 0 to " + MAX_PORT + ".");
+            throw CommandFailedException.usage("--port must be from 0 to " + MAX_PORT + ".");
         }
         // Loads the core's classes while the server and the browser start.
         Thread.ofPlatform()
@@ -65,7 +65,7 @@ public final class Lab implements Callable<Integer> {
         try (LabServer server = new LabServer(at)) {
             String host = bind.contains(":") ? "[" + bind + "]" : bind;
             String address = "http://" + (at.getAddress().isAnyLocalAddress() ? "localhost" : host) + ":"
-                    + server.port() + "/" + run;
+                    + server.port() + "/" + fragment;
             ShutdownHook.graceful(() -> {});
             out.print("The lab is running at " + address, Map.of("address", address));
             out.note("The cluster is simulated, so no real data is at risk. Press Ctrl-C to stop.");
@@ -73,7 +73,6 @@ public final class Lab implements Callable<Integer> {
             Thread.currentThread().join();
         } catch (IOException e) {
             throw new CommandFailedException(
-                    ExitCode.FAILED,
                     ("Cannot listen on %s:%s (%s). Use the lab that is already running there, or change"
                                     + " --port or --bind.")
                             .formatted(bind, port, e.getMessage()));
@@ -82,13 +81,13 @@ public final class Lab implements Callable<Integer> {
     }
 
     /** Returns the validated fragment of the link, including the {@code #}. */
-    private String run() throws CommandFailedException {
+    private String fragment() throws CommandFailedException {
         String text = link.replaceFirst("^(http[^#]*)?#?", "");
         try {
             var _ = new LabLink(text);
             return text.isEmpty() ? "" : "#" + text;
         } catch (BadLinkException bad) {
-            throw new CommandFailedException(ExitCode.USAGE, String.valueOf(bad.getMessage()));
+            throw CommandFailedException.usage(String.valueOf(bad.getMessage()));
         }
     }
 

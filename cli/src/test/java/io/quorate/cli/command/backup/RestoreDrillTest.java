@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.AdminClient;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterRequest;
@@ -51,7 +50,9 @@ class RestoreDrillTest implements RunningCluster.Events {
             assertThat(status(ConnectionSecurity.DEFAULT, worker.replace("https:", "http:"), "/kv/k"))
                     .isEqualTo(400);
             ConnectionSecurity anonymous = ConnectionSecurity.of(
-                    Optional.of(CaCertificates.trusted(drill.secrets().caCertificate())), Optional.empty(), List.of());
+                    Optional.of(CaCertificates.trusted(drill.securityFiles().caCertificate())),
+                    Optional.empty(),
+                    List.of());
             assertThat(status(anonymous, worker, "/kv/k")).isEqualTo(401);
             assertThat(status(anonymous, controller, "/ui/api/kv/k")).isEqualTo(401);
             assertThat(drill.compare(catalog)).isEqualTo(1);
@@ -94,14 +95,14 @@ class RestoreDrillTest implements RunningCluster.Events {
                 false,
                 this);
         cluster.start();
-        try (ClusterClient client =
-                new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
+        try (AdminClient client =
+                new AdminClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             client.worker(
                     List.of(cluster.plan().http(cluster.plan().node("w1").orElseThrow())),
                     new Http.Request("PUT", "/kv/k?ttl=10h", Optional.of("{\"value\":\"v\"}")));
             String target = root.resolve("backup").toString();
-            new BackupOperations(new AdminClient(client), _ -> {})
+            new BackupOperations(client, _ -> {})
                     .start(new AdminApi.StartBackup(target, Optional.empty(), Optional.empty()));
             return target;
         } finally {

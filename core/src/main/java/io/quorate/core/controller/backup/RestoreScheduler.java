@@ -4,7 +4,6 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
 import io.quorate.core.message.BackupMessage.RestoreRequest;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ public final class RestoreScheduler {
     private final Restore restore;
     private final ClusterState state;
     private final Report noReport;
-    private final Map<Member, Report> reports = new TreeMap<>(Members.ORDER);
+    private final Map<Member, Report> reports = new TreeMap<>();
 
     public RestoreScheduler(Restore restore, ClusterState state, Now now) {
         this.restore = restore;
@@ -42,16 +41,16 @@ public final class RestoreScheduler {
 
     /** Returns each member's remaining work. */
     public Map<Member, RestoreRequest> nextRound() {
-        Map<Member, RestoreRequest> wanted = new TreeMap<>(Members.ORDER);
+        Map<Member, RestoreRequest> requests = new TreeMap<>();
         state.partitions()
                 .forEach((number, partition) -> partition.fenceTargets().stream()
                         .filter(member ->
                                 !reports.getOrDefault(member, noReport).done().contains(number))
-                        .forEach(member -> wanted.computeIfAbsent(
+                        .forEach(member -> requests.computeIfAbsent(
                                         member, _ -> new RestoreRequest(restore, new ArrayList<>()))
                                 .partitions()
                                 .add(number)));
-        return wanted;
+        return requests;
     }
 
     public void received(String worker, RestoreProgress progress, Now now) {
@@ -76,7 +75,7 @@ public final class RestoreScheduler {
 
     public int replicasLeft() {
         return nextRound().values().stream()
-                .mapToInt(wanted -> wanted.partitions().size())
+                .mapToInt(request -> request.partitions().size())
                 .sum();
     }
 

@@ -8,16 +8,13 @@ import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ElectedLeader;
-import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.controller.state.RetainedConfiguration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Chooses a term's leader from the replies to its fence. Action {@code Elect}.
@@ -40,9 +37,6 @@ public final class Election {
     private static final long PREFERENCE_MILLIS = 100;
 
     private static final int PARTITIONS_PER_PREFERENCE = 256;
-
-    /** The minimum interval between optional term changes of a partition. */
-    static final long MIN_TERM_MILLIS = 2_000;
 
     private final ClusterState state;
     private final Workers workers;
@@ -92,7 +86,8 @@ public final class Election {
      */
     private NavigableMap<Member, LogPosition> eligibleReplies(
             PartitionState partition, PartitionTracker tracker, Now now) {
-        NavigableMap<Member, LogPosition> suitable = replies(tracker, member -> isSuitable(tracker, member));
+        NavigableMap<Member, LogPosition> suitable = new TreeMap<>(tracker.fenced);
+        suitable.keySet().removeIf(member -> !isSuitable(tracker, member));
         if (rules.fenceIsComplete(partition, suitable.keySet(), workers::lost)) {
             return suitable;
         }
@@ -100,7 +95,7 @@ public final class Election {
         boolean enough = rules.fenceIsComplete(partition, tracker.fenced.keySet(), workers::lost);
         return enough && (!stillAvoiding || hasSuitableCandidate(partition, tracker))
                 ? tracker.fenced
-                : new TreeMap<>(Members.ORDER);
+                : new TreeMap<>();
     }
 
     private boolean hasSuitableCandidate(PartitionState partition, PartitionTracker tracker) {
@@ -108,16 +103,6 @@ public final class Election {
                 tracker.fenced.values().stream().max(LogPosition::compareTo).orElse(LogPosition.START);
         return partition.configuration().members().stream()
                 .anyMatch(member -> isSuitable(tracker, member) && greatest.equals(tracker.fenced.get(member)));
-    }
-
-    private static NavigableMap<Member, LogPosition> replies(PartitionTracker tracker, Predicate<Member> wanted) {
-        NavigableMap<Member, LogPosition> matching = new TreeMap<>(Members.ORDER);
-        tracker.fenced.forEach((member, last) -> {
-            if (wanted.test(member)) {
-                matching.put(member, last);
-            }
-        });
-        return matching;
     }
 
     /** Whether the member is healthy and intact, and the term was not started to replace it. */
@@ -157,9 +142,7 @@ public final class Election {
 
     /** Returns the latest retained configuration with an up-to-date member, preferring one that can commit. */
     private Optional<Configuration> configurationOf(List<Member> upToDate, PartitionState partition) {
-        List<Configuration> candidates = partition.retained().reversed().stream()
-                .filter(RetainedConfiguration::hadLeader)
-                .map(RetainedConfiguration::configuration)
+        List<Configuration> candidates = partition.ledConfigurations().reversed().stream()
                 .filter(each -> upToDate.stream().anyMatch(each::contains))
                 .toList();
         return candidates.stream()
@@ -168,12 +151,13 @@ public final class Election {
                 .or(() -> candidates.stream().findFirst());
     }
 
-    /** Starts a term with an older configuration if only that one can commit. */
-    private void revertIfUnviable(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
-        if (now.hasElapsed(tracker.termSinceNanos, MIN_TERM_MILLIS)) {
-            fallbackConfiguration(partition)
-                    .ifPresent(next -> batch.startTerm(partition, 0, next, "the new replicas are unavailable"));
-        }
+    /** Starts a term with an older configuration if only that one can commit; returns whether it did. */
+    boolean revertIfUnviable(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        Optional<Configuration> fallback =
+                tracker.termIsOldEnough(now) ? fallbackConfiguration(partition) : Optional.empty();
+        fallback.ifPresent(
+                next -> batch.startTerm(partition, tracker.termOnDisk, next, "the new replicas are unavailable"));
+        return fallback.isPresent();
     }
 
     /** Returns a retained configuration that can commit, if the current one cannot. */
@@ -181,9 +165,7 @@ public final class Election {
         if (workers.canCommit(partition.configuration())) {
             return Optional.empty();
         }
-        return partition.retained().reversed().stream()
-                .filter(RetainedConfiguration::hadLeader)
-                .map(RetainedConfiguration::configuration)
+        return partition.ledConfigurations().reversed().stream()
                 .filter(each -> !each.equals(partition.configuration()) && workers.canCommit(each))
                 .findFirst();
     }

@@ -6,13 +6,16 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.liveness.WorkerTracker.Condition;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.ElectedLeader;
+import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -93,27 +96,25 @@ public final class Workers {
             if (refused) {
                 tracker.failoverLimiter.reset();
             }
-            change(tracker, evaluate(tracker, refused, now), now, changed);
+            if (change(tracker, evaluate(tracker, refused, now), now)) {
+                changed.add(tracker.id);
+            }
         }
         return changed;
     }
 
-    /** Re-evaluates a worker after its heartbeat; returns it if its condition changed. */
-    public SortedSet<String> heartbeatReceived(WorkerTracker tracker, Now now) {
-        SortedSet<String> changed = new TreeSet<>();
-        change(tracker, refusesConnections(tracker, now) ? Condition.SUSPECTED : Condition.UP, now, changed);
-        return changed;
+    /** Re-evaluates a worker after its heartbeat; returns whether its condition changed. */
+    public boolean heartbeatReceived(WorkerTracker tracker, Now now) {
+        return change(tracker, refusesConnections(tracker, now) ? Condition.SUSPECTED : Condition.UP, now);
     }
 
-    private void change(WorkerTracker tracker, Condition next, Now now, SortedSet<String> changed) {
-        if (next == tracker.condition) {
-            return;
-        }
-        if (next == Condition.UP) {
+    private static boolean change(WorkerTracker tracker, Condition next, Now now) {
+        boolean changed = next != tracker.condition;
+        if (changed && next == Condition.UP) {
             tracker.upSinceNanos = now.monotonicNanos();
         }
         tracker.condition = next;
-        changed.add(tracker.id);
+        return changed;
     }
 
     /** Silence and refused connections only worsen the condition; only a heartbeat improves it. */
@@ -135,20 +136,20 @@ public final class Workers {
 
     /** Requires two witnesses, which may include this controller; one suffices in a small cluster. */
     private boolean refusesConnections(WorkerTracker tracker, Now now) {
-        if (tracker.justStarted(now)) {
+        if (tracker.inStartupGracePeriod(now)) {
             return false;
         }
-        int witnesses = tracker.link == Link.REFUSED ? 1 : 0;
+        int observers = tracker.link == Link.REFUSED ? 1 : 0;
         int others = 0;
         for (WorkerTracker other : trackers.values()) {
             if (other == tracker || !other.up()) {
                 continue;
             }
             others++;
-            witnesses += other.unreachable.contains(tracker.id) ? 1 : 0;
+            observers += other.unreachable.contains(tracker.id) ? 1 : 0;
         }
         boolean oneIsEnough = others <= FEW_OTHERS && tracker.link != Link.CONNECTED;
-        return witnesses >= 2 || (witnesses == 1 && oneIsEnough);
+        return observers >= 2 || (observers == 1 && oneIsEnough);
     }
 
     public boolean hasCurrentDisk(Member member) {
@@ -161,7 +162,7 @@ public final class Workers {
     }
 
     /** Whether the elected incarnation is still the worker's current one. */
-    public boolean is(ElectedLeader elected) {
+    public boolean isCurrentIncarnation(ElectedLeader elected) {
         return state.worker(elected.leader().worker())
                 .filter(worker -> worker.member().equals(elected.leader()))
                 .filter(worker -> worker.incarnation() == elected.incarnation())
@@ -193,7 +194,7 @@ public final class Workers {
         return !leaderRegion().isEmpty() && Zones.isIn(zone(member), leaderRegion());
     }
 
-    /** Empty for none. */
+    /** Returns the zone of the member's worker; empty if it has none. */
     public String zone(Member member) {
         return state.worker(member.worker()).map(RegisteredWorker::zone).orElse("");
     }
@@ -217,6 +218,18 @@ public final class Workers {
         return configuration.members().stream().filter(this::alive).count() >= configuration.writeQuorum();
     }
 
+    /** Whether the live members can complete a fence of the partition. */
+    public boolean canElect(PartitionState partition) {
+        return canElect(partition, _ -> true);
+    }
+
+    /** Like {@link #canElect(PartitionState)}, counting only the selected members. */
+    boolean canElect(PartitionState partition, Predicate<Member> counted) {
+        Set<Member> voters = partition.fenceTargets();
+        voters.removeIf(member -> !alive(member) || !counted.test(member));
+        return ControllerRules.STANDARD.fenceIsComplete(partition, voters, this::lost);
+    }
+
     /** Returns the workers eligible for more replicas. In a new cluster, that includes those low on disk space. */
     public List<RegisteredWorker> healthyWorkers() {
         boolean isNew = state.partitions().isEmpty();
@@ -226,7 +239,8 @@ public final class Workers {
                 .toList();
     }
 
-    private boolean is(String worker, Predicate<WorkerTracker> condition) {
+    /** Whether the worker is known and meets the condition. */
+    public boolean is(String worker, Predicate<WorkerTracker> condition) {
         WorkerTracker tracker = trackers.get(worker);
         return tracker != null && condition.test(tracker);
     }

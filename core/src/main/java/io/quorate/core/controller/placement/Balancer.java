@@ -7,11 +7,11 @@ import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
+import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,10 +32,10 @@ import java.util.stream.Stream;
  */
 public final class Balancer {
     /** One leadership transfer per this many partitions may run at once, but at least MOVES_AT_ONCE. */
-    private static final int PARTITIONS_PER_RETURN = 32;
+    private static final int PARTITIONS_PER_TRANSFER = 32;
 
     /** The minimum age of a term before its leadership is transferred for balance. */
-    private static final long RETURN_INTERVAL_MILLIS = 10_000;
+    private static final long TRANSFER_INTERVAL_MILLIS = 10_000;
 
     private static final int TOLERATED_DIFFERENCE = 1;
     private static final int MAX_PAIRS = 16;
@@ -65,13 +65,11 @@ public final class Balancer {
     }
 
     public void propose(Now now, MetadataBatch batch) {
-        if (!clusterIsStable() || !hasCapacity(batch)) {
+        if (!clusterIsStable() || !hasCapacity(batch, movesAtOnce)) {
             return;
         }
         List<RegisteredWorker> stable = workers.healthyWorkers().stream()
-                .filter(worker -> workers.find(worker.id())
-                        .map(tracker -> tracker.stable(now))
-                        .orElse(false))
+                .filter(worker -> workers.is(worker.id(), tracker -> tracker.stable(now)))
                 .toList();
         List<RegisteredWorker> inRegion = stable.stream()
                 .filter(worker -> workers.inLeaderRegion(worker.member()))
@@ -81,7 +79,7 @@ public final class Balancer {
             moveToLeaderRegion(inRegion, now, batch);
         }
         if (batch.isEmpty()) {
-            returnLeaders(leading, now, batch);
+            electPreferredLeaders(leading, now, batch);
         }
         if (batch.isEmpty()) {
             balanceLeaders(leading, now, batch);
@@ -103,10 +101,6 @@ public final class Balancer {
                         .allMatch(worker -> index.replicas(worker.id()) == 0 || workers.alive(worker.member()));
     }
 
-    private boolean hasCapacity(MetadataBatch batch) {
-        return hasCapacity(batch, movesAtOnce);
-    }
-
     private boolean hasCapacity(MetadataBatch batch, int limit) {
         return index.balances().cardinality() + batch.balances() + batch.starts() < limit;
     }
@@ -116,38 +110,41 @@ public final class Balancer {
         for (PartitionState partition : state.partitions().values()) {
             PartitionTracker tracker = trackers.apply(partition.partition());
             List<Member> members = partition.configuration().members();
-            Optional<Member> remoteLeader =
-                    partition.elected().map(ElectedLeader::leader).filter(leader -> !workers.inLeaderRegion(leader));
+            Optional<Member> remoteLeader = partition.leader().filter(leader -> !workers.inLeaderRegion(leader));
             if ((remoteLeader.isPresent() || !workers.inLeaderRegion(members.getFirst()))
-                    && hasCapacity(batch, maxConcurrentReturns())
+                    && hasCapacity(batch, maxConcurrentTransfers())
                     && partition.move().isEmpty()
-                    && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)) {
+                    && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)) {
                 members.stream()
-                        .filter(member -> contains(inRegion, member) && isClose(partition, member, tracker))
+                        .filter(member -> contains(inRegion, member) && isNearlyCaughtUp(partition, member, tracker))
                         .findFirst()
                         .ifPresent(successor -> {
                             remoteLeader.ifPresent(tracker::avoidNext);
-                            makePreferred(partition, successor, "leaders belong in " + workers.leaderRegion(), batch);
+                            makePreferred(
+                                    partition,
+                                    successor,
+                                    "leadership moves to the leader region " + workers.leaderRegion(),
+                                    batch);
                         });
             }
         }
     }
 
-    private static boolean isClose(PartitionState partition, Member member, PartitionTracker tracker) {
+    private static boolean isNearlyCaughtUp(PartitionState partition, Member member, PartitionTracker tracker) {
         return !tracker.isDamaged(member)
                 && (partition.isLedBy(member)
-                        || tracker.leaderReport(partition).stream()
-                                .flatMap(report -> report.peers().stream())
-                                .anyMatch(peer -> peer.member().equals(member) && peer.close()));
+                        || tracker.peer(partition, member)
+                                .filter(PeerProgress::close)
+                                .isPresent());
     }
 
-    private int maxConcurrentReturns() {
-        return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_RETURN);
+    private int maxConcurrentTransfers() {
+        return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_TRANSFER);
     }
 
-    private void returnLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
+    private void electPreferredLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
-            if (!hasCapacity(batch, maxConcurrentReturns())) {
+            if (!hasCapacity(batch, maxConcurrentTransfers())) {
                 return;
             }
             Member preferred = partition.configuration().members().getFirst();
@@ -172,7 +169,7 @@ public final class Balancer {
     /** Whether the member is intact and fully caught up, and the term is old enough. */
     private static boolean mayLead(PartitionState partition, Member member, PartitionTracker tracker, Now now) {
         return !tracker.isDamaged(member)
-                && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)
+                && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)
                 && tracker.leaderReport(partition)
                         .filter(report -> report.peers().stream()
                                 .anyMatch(peer -> peer.member().equals(member)
@@ -234,7 +231,7 @@ public final class Balancer {
             return;
         }
         for (PartitionState partition : state.partitions().values()) {
-            if (!hasCapacity(batch)) {
+            if (!hasCapacity(batch, movesAtOnce)) {
                 return;
             }
             if (partition.move().isEmpty()) {

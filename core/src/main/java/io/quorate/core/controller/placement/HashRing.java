@@ -1,11 +1,11 @@
 package io.quorate.core.controller.placement;
 
+import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -24,7 +24,6 @@ final class HashRing {
 
     private final int workers;
     private final List<Point> points = new ArrayList<>();
-    private final MessageDigest sha256 = sha256();
 
     HashRing(List<RegisteredWorker> workers) {
         this.workers = workers.size();
@@ -39,10 +38,8 @@ final class HashRing {
     /** Returns the workers' list indexes in ring order, starting at the partition's point. */
     int[] from(int partition) {
         int[] order = new int[workers];
-        if (workers == 0) {
-            return order;
-        }
-        int start = firstAfter(hash("partition " + partition));
+        int found = Collections.binarySearch(points, new Point(hash("partition " + partition), -1), ORDER);
+        int start = found >= 0 ? found : -found - 1;
         boolean[] seen = new boolean[workers];
         int count = 0;
         for (int step = 0; count < workers; step++) {
@@ -55,30 +52,7 @@ final class HashRing {
         return order;
     }
 
-    private int firstAfter(long position) {
-        int from = 0;
-        int to = points.size();
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            if (Long.compareUnsigned(points.get(middle).position, position) < 0) {
-                from = middle + 1;
-            } else {
-                to = middle;
-            }
-        }
-        return from;
-    }
-
-    private long hash(String text) {
-        return ByteBuffer.wrap(sha256.digest(text.getBytes(StandardCharsets.UTF_8)))
-                .getLong();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+    private static long hash(String text) {
+        return ByteBuffer.wrap(Checksums.sha256(Bytes.utf8(text).asBuffer())).getLong();
     }
 }

@@ -127,11 +127,12 @@ public final class Exchange {
         return target.query().isEmpty() ? otherPath : otherPath + "?" + target.query();
     }
 
-    public Query query(List<String> known) {
-        return Query.parse(target.query(), known);
+    public Query query(List<String> supported) {
+        return Query.parse(target.query(), supported);
     }
 
-    @Nullable public String header(CharSequence name) {
+    @Nullable
+    public String header(CharSequence name) {
         return request.getHeader(name);
     }
 
@@ -214,8 +215,8 @@ public final class Exchange {
     void runGuarded(Runnable step) {
         try {
             step.run();
-        } catch (ProblemException refused) {
-            reject(refused);
+        } catch (ProblemException rejection) {
+            reject(rejection);
         } catch (RuntimeException failure) {
             failed(failure);
         }
@@ -245,10 +246,6 @@ public final class Exchange {
 
     public void json(int status, Bytes body) {
         end(status, MediaTypes.JSON, body);
-    }
-
-    void text(int status, String contentType, String body) {
-        end(status, contentType, Bytes.utf8(body));
     }
 
     /** Responds without a body. */
@@ -318,7 +315,7 @@ public final class Exchange {
         return method() + " " + path() + auditDetail;
     }
 
-    /** Runs a check between the arrival of the body and its use. */
+    /** Registers a check that runs after the body has arrived and before it is used. */
     void onBody(Runnable check) {
         bodyArrived = check;
     }

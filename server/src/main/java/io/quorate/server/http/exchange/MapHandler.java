@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,8 +24,6 @@ public final class MapHandler {
 
     private final Supplier<ClusterMap> maps;
     private final ClientAddresses addresses;
-    private @Nullable Partitioning partitioning;
-    private int partitions;
 
     public MapHandler(Supplier<ClusterMap> maps, AccessService access) {
         this.maps = maps;
@@ -35,19 +32,19 @@ public final class MapHandler {
 
     public void handle(Exchange exchange) {
         ClusterMap map = maps.get();
-        UnaryOperator<String> usable = addresses.of(exchange);
+        UnaryOperator<String> clientAddress = addresses.of(exchange);
         Optional<Bytes> key = exchange.query(PARAMETERS).bytes("key").map(RequestKeys::checked);
         if (key.isEmpty()) {
-            exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(withAddresses(map, usable))));
+            exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(withAddresses(map, clientAddress))));
         } else {
             PartitionRoute route = route(map, key.get());
-            exchange.json(200, json -> write(json, map, key.get(), route, usable));
+            exchange.json(200, json -> write(json, map, key.get(), route, clientAddress));
         }
     }
 
-    private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> usable) {
+    private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> clientAddress) {
         Map<String, WorkerAddress> workers = new HashMap<>(map.workers());
-        workers.replaceAll((_, at) -> new WorkerAddress(usable.apply(at.http()), at.peer()));
+        workers.replaceAll((_, at) -> new WorkerAddress(clientAddress.apply(at.http()), at.peer()));
         return new ClusterMap(
                 map.version(),
                 map.cluster(),
@@ -59,31 +56,21 @@ public final class MapHandler {
                 map.regions());
     }
 
-    private PartitionRoute route(ClusterMap map, Bytes key) {
+    private static PartitionRoute route(ClusterMap map, Bytes key) {
         if (map.partitions() == 0) {
             throw ProblemException.of(
                     Problem.NOT_READY,
                     "The cluster has no partitions yet. They are created when its workers register.");
         }
-        int partition = partitioning(map.partitions()).of(key);
+        int partition = new Partitioning(map.partitions()).of(key);
         return map.route(partition)
                 .orElseThrow(() -> ProblemException.of(
                         Problem.NOT_READY,
                         "Partition " + partition + " has no replicas yet: too few workers have registered."));
     }
 
-    private Partitioning partitioning(int count) {
-        Partitioning known = partitioning;
-        if (known == null || partitions != count) {
-            known = new Partitioning(count);
-            partitioning = known;
-            partitions = count;
-        }
-        return known;
-    }
-
     private static void write(
-            JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> usable) {
+            JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> clientAddress) {
         Optional<String> leader = route.leader().map(Member::worker);
         List<String> others = route.configuration().members().stream()
                 .map(Member::worker)
@@ -92,13 +79,13 @@ public final class MapHandler {
         ResponseJson.bytes(json, "key", key);
         json.writeNumberProperty("partition", route.partition());
         ResponseJson.orNull(
-                json, "primary", leader.flatMap(worker -> address(map, worker)).map(usable));
+                json, "primary", leader.flatMap(worker -> address(map, worker)).map(clientAddress));
         ResponseJson.strings(
                 json,
                 "replicas",
                 others.stream()
                         .flatMap(worker -> address(map, worker).stream())
-                        .map(usable)
+                        .map(clientAddress)
                         .toList());
         json.writeNumberProperty("term", route.term());
         ResponseJson.orNull(json, "primaryId", leader);

@@ -1,5 +1,6 @@
 package io.quorate.server.http.outgoing;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.server.http.exchange.MediaTypes;
@@ -25,7 +26,7 @@ public final class HeartbeatClient {
     /** The timeout grows by 1 ms per this many reports, because large heartbeats take longer. */
     private static final int REPORTS_PER_MILLI = 8;
 
-    private final NodeHttpClient upstream;
+    private final NodeHttpClient http;
     private final List<String> seeds;
     private final long timeoutMillis;
     private List<String> controllers;
@@ -41,7 +42,7 @@ public final class HeartbeatClient {
         this.controllers = this.seeds;
         this.current = this.controllers.getFirst();
         this.timeoutMillis = timeoutMillis;
-        this.upstream = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
+        this.http = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
     }
 
     public sealed interface Reply {
@@ -50,7 +51,7 @@ public final class HeartbeatClient {
          *
          * @param controller its address
          */
-        record Answered(String controller, HeartbeatResponse answer) implements Reply {}
+        record Answered(String controller, HeartbeatResponse response) implements Reply {}
 
         /**
          * No controller responded.
@@ -85,12 +86,12 @@ public final class HeartbeatClient {
     }
 
     public Future<Void> close() {
-        return upstream.close();
+        return http.close();
     }
 
     /** One heartbeat, sent to each controller in turn until one accepts it. */
     private final class Round {
-        private final io.quorate.api.Bytes body;
+        private final Bytes body;
         private final Consumer<Reply> callback;
         private final long deadlineNanos;
         private final List<String> tried = new ArrayList<>();
@@ -112,8 +113,8 @@ public final class HeartbeatClient {
                 return;
             }
             tried.add(controller);
-            int left = Math.max(1, untried().size() + 1);
-            upstream.send(
+            int left = untried().size() + 1;
+            http.send(
                     new NodeHttpClient.Request(
                             "POST",
                             controller,
@@ -128,11 +129,11 @@ public final class HeartbeatClient {
             switch (response) {
                 case NodeHttpClient.Result.NotSent(String detail) -> next(controller + ": " + detail);
                 case NodeHttpClient.Result.Lost(String detail) -> next(controller + ": " + detail);
-                case NodeHttpClient.Result.Response answered ->
-                    HeartbeatJson.readAnswer(answered.body())
+                case NodeHttpClient.Result.Response received ->
+                    HeartbeatJson.readResponse(received.body())
                             .ifPresentOrElse(
                                     read -> handleReply(controller, read),
-                                    () -> next(controller + ": status " + answered.status() + answered.detail()));
+                                    () -> next(controller + ": status " + received.status() + received.detail()));
             }
         }
 
@@ -164,7 +165,7 @@ public final class HeartbeatClient {
 
         /** Ends the round and rotates the starting controller for the next heartbeat. */
         private void fail() {
-            int at = controllers.indexOf(tried.isEmpty() ? current : tried.getFirst());
+            int at = controllers.indexOf(tried.getFirst());
             current = controllers.get((at + 1) % controllers.size());
             finish(notActive.orElseGet(() -> new Reply.Unanswered(String.join("; ", failures))));
         }

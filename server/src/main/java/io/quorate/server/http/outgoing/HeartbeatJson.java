@@ -27,7 +27,7 @@ public final class HeartbeatJson {
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .addMixIn(HeartbeatResponse.class, AnswerKinds.class)
+            .addMixIn(HeartbeatResponse.class, ResponseTypes.class)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
@@ -61,7 +61,7 @@ public final class HeartbeatJson {
         @JsonSubTypes.Type(value = HeartbeatResponse.NotReady.class, name = "notYet"),
         @JsonSubTypes.Type(value = HeartbeatResponse.Rejected.class, name = "refused")
     })
-    private interface AnswerKinds {}
+    private interface ResponseTypes {}
 
     public static Bytes write(Heartbeat heartbeat) {
         return versioned(MAPPER.valueToTree(heartbeat));
@@ -73,11 +73,11 @@ public final class HeartbeatJson {
     }
 
     public static Bytes write(HeartbeatResponse response) {
-        return versioned(tree(response));
+        return versioned(MAPPER.valueToTree(response));
     }
 
     /** Returns empty unless the body contains a valid reply of this version. */
-    public static Optional<HeartbeatResponse> readAnswer(Bytes body) {
+    public static Optional<HeartbeatResponse> readResponse(Bytes body) {
         return read(body, HeartbeatResponse.class);
     }
 
@@ -88,16 +88,12 @@ public final class HeartbeatJson {
      */
     public static void writeMembers(HeartbeatResponse response, JsonGenerator json, List<String> present) {
         json.writeNumberProperty("version", VERSION);
-        tree(response).properties().stream()
+        MAPPER.valueToTree(response).properties().stream()
                 .filter(member -> !present.contains(member.getKey()))
                 .forEach(member -> {
                     json.writeName(member.getKey());
                     json.writeRawValue(member.getValue().toString());
                 });
-    }
-
-    private static ObjectNode tree(HeartbeatResponse response) {
-        return MAPPER.valueToTree(response);
     }
 
     private static Bytes versioned(JsonNode tree) {

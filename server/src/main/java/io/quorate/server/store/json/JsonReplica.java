@@ -10,6 +10,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
+import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.ContentDigest;
 import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.SpaceKey;
@@ -21,11 +22,12 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a JSON store. Its key set and meta are in memory, and its records are in files.
+ * One replica of a JSON store. Its key set and metadata ({@link ReplicaMeta}, "meta") are in memory, and its records are in files.
  *
  * <p>Thread-safe. Writes are serialized; readers block only while files are renamed.
  */
@@ -38,11 +40,11 @@ final class JsonReplica {
 
     private final int partition;
     private final JsonLayout layout;
-    /** Guards {@link #files}, {@link #remembered}, {@link #expiries} and renames of key files. */
-    private final ReentrantReadWriteLock names = new ReentrantReadWriteLock();
+    /** Guards {@link #files}, {@link #idempotency}, {@link #expiries} and renames of key files. */
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     private final KeyFiles files;
-    private final IdempotencyRecords remembered;
+    private final IdempotencyRecords idempotency;
     private ExpiryIndex expiries = new ExpiryIndex();
     private volatile @Nullable ReplicaMeta meta;
     private @Nullable ReplicaMeta durable;
@@ -51,7 +53,7 @@ final class JsonReplica {
         this.partition = partition;
         this.layout = layout;
         this.files = new KeyFiles(partition, layout);
-        this.remembered = new IdempotencyRecords(layout.rememberedJournal(partition));
+        this.idempotency = new IdempotencyRecords(layout.idempotencyJournal(partition));
     }
 
     /** Loads the replica from disk, and removes leftover files if it was deleted. */
@@ -60,15 +62,15 @@ final class JsonReplica {
         durable = Files.exists(file) ? JsonInstall.readMeta(file, partition) : null;
         meta = durable;
         files.load();
-        remembered.load();
+        idempotency.load();
         if (durable == null || !durable.present()) {
             deleteContent();
         }
         files.addExpiries(expiries);
-        remembered.addExpiries(expiries);
+        idempotency.addExpiries(expiries);
     }
 
-    /** Empty when nothing was ever written. */
+    /** Returns empty if nothing was ever written. */
     Optional<ReplicaMeta> meta() {
         return Optional.ofNullable(meta);
     }
@@ -82,11 +84,11 @@ final class JsonReplica {
         if (current != null && GenerationRule.replaces(current, next)) {
             delete(next.present() ? ReplicaMeta.dropped(partition, current.generation(), next.term()) : next);
         }
-        List<StoredChange> ofKeys = withDeletions(cleared, of(Space.KEYS, changes));
-        for (int from = 0; from < ofKeys.size(); from += CHUNK) {
-            writeFiles(ofKeys.subList(from, Math.min(ofKeys.size(), from + CHUNK)));
+        List<StoredChange> keyChanges = withDeletions(cleared, of(Space.KEYS, changes));
+        for (int from = 0; from < keyChanges.size(); from += CHUNK) {
+            writeFiles(keyChanges.subList(from, Math.min(keyChanges.size(), from + CHUNK)));
         }
-        writeRemembered(of(Space.IDEMPOTENCY, changes));
+        writeIdempotency(of(Space.IDEMPOTENCY, changes));
         meta = next;
         return true;
     }
@@ -116,27 +118,21 @@ final class JsonReplica {
 
     private void writeFiles(List<StoredChange> changes) throws IOException {
         files.write(changes);
-        names.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             for (StoredChange change : changes) {
                 files.rename(change);
                 indexExpiry(change);
             }
-        } finally {
-            names.writeLock().unlock();
         }
     }
 
-    private void writeRemembered(List<StoredChange> changes) throws IOException {
-        remembered.write(changes);
-        names.writeLock().lock();
-        try {
+    private void writeIdempotency(List<StoredChange> changes) throws IOException {
+        idempotency.write(changes);
+        try (var _ = acquire(lock.writeLock())) {
             for (StoredChange change : changes) {
-                remembered.apply(change);
+                idempotency.apply(change);
                 indexExpiry(change);
             }
-        } finally {
-            names.writeLock().unlock();
         }
     }
 
@@ -160,41 +156,32 @@ final class JsonReplica {
         durable = next;
     }
 
-    /** Installs the snapshot in directory {@code staged}, and adopts {@code expiring} as the expiry index. */
-    synchronized void install(Path staged, ReplicaMeta next, ExpiryIndex expiring) throws IOException {
+    /** Installs the snapshot in directory {@code staged}, and adopts {@code newExpiries} as the expiry index. */
+    synchronized void install(Path staged, ReplicaMeta next, ExpiryIndex newExpiries) throws IOException {
         GenerationRule.checkInstall(meta, next, partition);
-        names.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             durable = JsonInstall.commit(layout, staged, next).finish();
             meta = durable;
             files.load();
-            remembered.load();
-            expiries = expiring;
-        } finally {
-            names.writeLock().unlock();
+            idempotency.load();
+            expiries = newExpiries;
         }
     }
 
     private void deleteContent() throws IOException {
-        names.writeLock().lock();
-        try {
+        try (var _ = acquire(lock.writeLock())) {
             expiries = new ExpiryIndex();
-            remembered.delete();
+            idempotency.delete();
             files.delete();
-        } finally {
-            names.writeLock().unlock();
         }
     }
 
     Optional<Record> read(Space space, Bytes key) {
-        names.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
-                case IDEMPOTENCY -> Optional.ofNullable(remembered.records().get(key));
+                case IDEMPOTENCY -> Optional.ofNullable(idempotency.records().get(key));
             };
-        } finally {
-            names.readLock().unlock();
         }
     }
 
@@ -209,8 +196,7 @@ final class JsonReplica {
     List<KeyedRecord> recordsFrom(Bytes from, int limit) {
         List<KeyedRecord> records = new ArrayList<>();
         long bytes = 0;
-        names.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             for (Bytes key : files.keys().tailSet(from, true)) {
                 if (records.size() >= limit || bytes >= MAX_CHUNK_BYTES) {
                     break;
@@ -220,17 +206,12 @@ final class JsonReplica {
                 bytes += record.value().bytes().length();
             }
             return records;
-        } finally {
-            names.readLock().unlock();
         }
     }
 
     Expiries expired(long logTimeMillis, int limit) {
-        names.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             return expiries.expired(logTimeMillis, limit);
-        } finally {
-            names.readLock().unlock();
         }
     }
 
@@ -241,27 +222,26 @@ final class JsonReplica {
 
     long digest() {
         ContentDigest digest = new ContentDigest();
-        names.readLock().lock();
-        try {
+        try (var _ = acquire(lock.readLock())) {
             for (Bytes key : files.keys()) {
                 digest.add(Space.KEYS, key, RecordCodecV1.encode(readFile(key)));
             }
-            remembered
+            idempotency
                     .records()
                     .forEach((key, record) -> digest.add(Space.IDEMPOTENCY, key, RecordCodecV1.encode(record)));
-        } finally {
-            names.readLock().unlock();
         }
         return digest.value();
     }
 
     /** Hard-links the current files into the directory, where later writes do not affect them. */
     JsonView view(Path directory) throws IOException {
-        names.readLock().lock();
-        try {
-            return JsonView.of(partition, files.keys(), remembered.records(), layout, directory);
-        } finally {
-            names.readLock().unlock();
+        try (var _ = acquire(lock.readLock())) {
+            return JsonView.of(partition, files.keys(), idempotency.records(), layout, directory);
         }
+    }
+
+    private static CloseGuard.Permit acquire(Lock lock) {
+        lock.lock();
+        return lock::unlock;
     }
 }

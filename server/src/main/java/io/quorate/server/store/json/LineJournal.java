@@ -12,19 +12,22 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An append-only ASCII journal. The first line names the format; every other line starts with the CRC32C (8 hex digits)
  * of the rest of the line. Not thread-safe.
  */
 final class LineJournal {
+    private static final Logger LOG = LoggerFactory.getLogger(LineJournal.class);
     private static final int CRC_DIGITS = 8;
     private static final int MAX_OBSOLETE_LINES = 1_000;
     private static final HexFormat HEX = HexFormat.of();
 
     private final Path directory;
     private final Path file;
-    private final String head;
+    private final String header;
     private int lines;
     private boolean torn;
 
@@ -34,31 +37,34 @@ final class LineJournal {
     LineJournal(Path directory, String name, String format) {
         this.directory = directory;
         this.file = directory.resolve(name);
-        this.head = format + "\n";
-    }
-
-    Path file() {
-        return file;
+        this.header = format + "\n";
     }
 
     /**
-     * Replays the lines in order.
+     * Replays the lines in order. If any is corrupt, such as a line torn by a crash, the file is rewritten without it.
      *
      * @param line applies one line; returns false if it is invalid
-     * @return whether all lines were valid; if not, the caller must rewrite the file
+     * @param replayed supplies the compacted form of the lines that were applied
+     * @param content what the journal holds, for the log
      */
-    boolean read(Predicate<String> line) throws IOException {
+    void read(Predicate<String> line, Supplier<Collection<String>> replayed, String content) throws IOException {
         if (!Files.exists(file)) {
-            return true;
+            return;
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         List<String> all = text.lines().toList();
-        boolean intact = text.startsWith(head) && text.endsWith("\n");
+        boolean intact = text.startsWith(header) && text.endsWith("\n");
         for (String each : all.subList(Math.min(1, all.size()), all.size())) {
             intact &= isIntact(each) && line.test(each.substring(CRC_DIGITS));
         }
         lines = all.size();
-        return intact;
+        if (!intact) {
+            LOG.warn(
+                    "Dropped corrupt lines from {}. If {} are missing, use /pull to repair the replica.",
+                    file,
+                    content);
+            rewrite(replayed.get());
+        }
     }
 
     /**
@@ -74,7 +80,7 @@ final class LineJournal {
         if (torn || lines > 2 * (live + added.size()) + MAX_OBSOLETE_LINES) {
             rewrite(before.get());
         }
-        StringBuilder text = new StringBuilder(lines == 0 ? head : "");
+        StringBuilder text = new StringBuilder(lines == 0 ? header : "");
         added.forEach(line -> text.append(withChecksum(line)));
         boolean isNew = !Files.exists(file);
         // A partial write, as on a full disk, would also corrupt the next line.
@@ -82,17 +88,17 @@ final class LineJournal {
         DurableFiles.append(file, ascii(text));
         torn = false;
         if (isNew) {
-            syncName();
+            DurableFiles.syncDirectory(directory);
         }
         lines += added.size() + (lines == 0 ? 1 : 0);
     }
 
     /** Replaces the content atomically and durably. */
     void rewrite(Collection<String> all) throws IOException {
-        StringBuilder text = new StringBuilder(head);
+        StringBuilder text = new StringBuilder(header);
         all.forEach(line -> text.append(withChecksum(line)));
         DurableFiles.replace(file, ascii(text));
-        syncName();
+        DurableFiles.syncDirectory(directory);
         lines = all.size() + 1;
         torn = false;
     }
@@ -100,13 +106,9 @@ final class LineJournal {
     /** Deletes the file, durably. */
     void delete() throws IOException {
         if (Files.deleteIfExists(file)) {
-            syncName();
+            DurableFiles.syncDirectory(directory);
         }
         lines = 0;
-    }
-
-    private void syncName() throws IOException {
-        DurableFiles.syncDirectory(directory);
     }
 
     private static boolean isIntact(String line) {

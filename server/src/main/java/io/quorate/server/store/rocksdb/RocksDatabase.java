@@ -64,10 +64,6 @@ final class RocksDatabase implements AutoCloseable {
         this.guard = new CloseGuard("the store in " + directory);
     }
 
-    static RocksDatabase open(Path directory, RocksMemory memory) throws StoreOpenException {
-        return open(directory, memory, false);
-    }
-
     /** @param damaged whether files are known to be corrupt; disables compactions and paranoid checks */
     static RocksDatabase open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
         RocksOptions options = new RocksOptions(memory, damaged);
@@ -82,7 +78,7 @@ final class RocksDatabase implements AutoCloseable {
             throw RocksFailure.openFailure(directory, e);
         } catch (IOException e) {
             options.close();
-            throw new StoreOpenException("Cannot use directory " + directory + ": " + e, e);
+            throw StoreOpenException.unusable(directory, e);
         } catch (StoreOpenException e) {
             options.close();
             throw e;
@@ -119,7 +115,7 @@ final class RocksDatabase implements AutoCloseable {
 
     void write(RocksBatch batch) {
         try {
-            db.write(options.unlogged(), batch.content());
+            db.write(options.writeWithoutWal(), batch.content());
         } catch (RocksDBException e) {
             throw failed("writing", e);
         }
@@ -232,14 +228,12 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Sums a RocksDB property over all column families. */
     long sumOfFamilies(String name) {
-        return handles.keySet().stream()
-                .mapToLong(family -> property(family, name))
-                .sum();
-    }
-
-    private long property(RocksFamily family, String name) {
         try {
-            return db.getLongProperty(handle(family), name);
+            long sum = 0;
+            for (ColumnFamilyHandle family : handles.values()) {
+                sum += db.getLongProperty(family, name);
+            }
+            return sum;
         } catch (RocksDBException e) {
             throw failed("counting", e);
         }
@@ -250,13 +244,13 @@ final class RocksDatabase implements AutoCloseable {
         if (!RocksFailure.isCorruption(cause.getStatus())) {
             return failed("reading", cause);
         }
-        options.compactions().markCorrupt();
+        options.corruptionListener().markCorrupt();
         return new DamagedException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
     }
 
     /** Whether a read or a compaction has found corrupt files. */
     boolean isDamaged() {
-        return options.compactions().foundCorruption();
+        return options.corruptionListener().foundCorruption();
     }
 
     /** RocksDB would retry a compaction of corrupt files indefinitely. */

@@ -44,6 +44,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -140,9 +141,9 @@ public final class ControllerNode {
                     new Subject(Subject.Kind.CONTROLLER, options.id()),
                     directory.internal(DataDirectory.TLS_REQUIRED),
                     false);
-        } catch (StartupException refused) {
+        } catch (StartupException failed) {
             closeDirectory();
-            throw refused;
+            throw failed;
         }
     }
 
@@ -269,7 +270,7 @@ public final class ControllerNode {
                                     + failure.getMessage()));
             metadata = log;
             context.runOnContext(_ -> {
-                loop.start(log, java.util.Objects.requireNonNull(links), group::addresses);
+                loop.start(log, Objects.requireNonNull(links), group::addresses);
                 probeTimer = vertx.setPeriodic(FIRST_PROBE_MILLIS, PROBE_INTERVAL_MILLIS, _ -> {
                     probeControllers();
                     if (log.caughtUp()) {
@@ -307,8 +308,7 @@ public final class ControllerNode {
     /** Probes the other controllers for their releases, which determine the feature level. */
     private void probeControllers() {
         if (loop.core().active()) {
-            adminPassword.ifPresent(
-                    password -> password.createAdministrator(java.util.Objects.requireNonNull(service)));
+            adminPassword.ifPresent(password -> password.createAdministrator(Objects.requireNonNull(service)));
             group.refresh();
         }
     }
@@ -324,10 +324,10 @@ public final class ControllerNode {
         public void received(PeerIdentity from, boolean isReply, Bytes payload) {
             try {
                 Message message = MessageCodecV1.decode(payload);
-                if (message instanceof Message.DirectiveReplies responses) {
-                    loop.input(new ControllerInput.RepliesArrived(from.id(), responses.replies()));
-                } else if (message instanceof Message.IdleHeartbeat resting && service != null) {
-                    service.idleHeartbeat(from, resting);
+                if (message instanceof Message.DirectiveReplies replies) {
+                    loop.input(new ControllerInput.RepliesArrived(from.id(), replies.replies()));
+                } else if (message instanceof Message.IdleHeartbeat idle && service != null) {
+                    service.idleHeartbeat(from, idle);
                 } else if (message instanceof Message.Backup backup && backups != null) {
                     backups.received(from.id(), backup.content());
                 }
