@@ -29,6 +29,7 @@ public final class CommandTable {
                         CatalogCommands.all(),
                         ListingCommands.all(),
                         ScriptCommands.all(),
+                        PubSubCommands.all(),
                         SlowLog.all(),
                         TransactionCommands.all())
                 .flatMap(List::stream)
