@@ -1,5 +1,9 @@
 package io.quorate.core.wire;
 
+import java.util.Locale;
+import io.quorate.core.message.PeerQuery;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
@@ -128,7 +132,30 @@ final class RedisSamples {
         samples.put("not-served", reply(new RunOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RunOutcome.Unknown()));
         samples.put("script-missing", reply(new RunOutcome.ScriptMissing()));
+        addPubSub(samples);
         return samples;
+    }
+
+    private static void addPubSub(Map<String, Message> samples) {
+        Publication publication = new Publication(KEY, Bytes.utf8("text"), true, AFTER);
+        samples.put("poll", forward(new FeedRequest.Poll(3, 300, 10_000)));
+        samples.put("find-end", forward(new FeedRequest.FindEnd(3, 1_500)));
+        samples.put("messages", reply(new FeedOutcome.Messages(List.of(new FeedOutcome.Published(301, List.of(publication))), 302)));
+        samples.put("end", reply(new FeedOutcome.End(301, 302)));
+        samples.put("feed-not-served", reply(new FeedOutcome.NotServed(Problem.POSITION_GONE, "gone")));
+        for (PeerQuery.Kind kind : PeerQuery.Kind.values()) {
+            String name = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            samples.put("query-" + name, new Message.Query(9, new PeerQuery(kind, List.of(KEY, Bytes.EMPTY))));
+        }
+        samples.put("answer", new Message.Answer(9, new Reply.Bulk(KEY)));
+    }
+
+    private static Message forward(FeedRequest request) {
+        return new Message.Forward(new ForwardedRequest(77, request.partition(), 1_000, 12, new ClientRequest.Feed(request)));
+    }
+
+    private static Message reply(FeedOutcome outcome) {
+        return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Fed(outcome)));
     }
 
     private static Message forward(RunRequest request) {

@@ -1,5 +1,7 @@
 package io.quorate.core.wire;
 
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Command;
@@ -62,6 +64,8 @@ class SampleCoverageTest {
                 WatchOutcome.class,
                 KeyChange.class,
                 RunOutcome.class,
+FeedRequest.class,
+FeedOutcome.class,
                 Reply.class,
                 LogRecord.class,
                 Change.class);

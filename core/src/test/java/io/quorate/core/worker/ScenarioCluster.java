@@ -167,7 +167,7 @@ final class ScenarioCluster {
         submit("watch", at, new ClientRequest.Watch(request), timeoutNanos);
     }
 
-    private void submit(String name, String at, ClientRequest request, long timeoutNanos) {
+    void submit(String name, String at, ClientRequest request, long timeoutNanos) {
         long requestId = requestId(name);
         act(at, (core, now) -> core.request(requestId, request, now.monotonicNanos() + timeoutNanos, now));
     }
