@@ -1,9 +1,5 @@
 package io.quorate.core.wire;
 
-import java.util.Locale;
-import io.quorate.core.message.PeerQuery;
-import io.quorate.core.message.FeedOutcome;
-import io.quorate.core.message.FeedRequest;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
@@ -16,9 +12,12 @@ import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
+import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
@@ -28,6 +27,7 @@ import io.quorate.core.redis.SlotRecord;
 import io.quorate.core.redis.Unit;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -140,7 +140,9 @@ final class RedisSamples {
         Publication publication = new Publication(KEY, Bytes.utf8("text"), true, AFTER);
         samples.put("poll", forward(new FeedRequest.Poll(3, 300, 10_000)));
         samples.put("find-end", forward(new FeedRequest.FindEnd(3, 1_500)));
-        samples.put("messages", reply(new FeedOutcome.Messages(List.of(new FeedOutcome.Published(301, List.of(publication))), 302)));
+        samples.put(
+                "messages",
+                reply(new FeedOutcome.Messages(List.of(new FeedOutcome.Published(301, List.of(publication))), 302)));
         samples.put("end", reply(new FeedOutcome.End(301, 302)));
         samples.put("feed-not-served", reply(new FeedOutcome.NotServed(Problem.POSITION_GONE, "gone")));
         for (PeerQuery.Kind kind : PeerQuery.Kind.values()) {
@@ -151,7 +153,8 @@ final class RedisSamples {
     }
 
     private static Message forward(FeedRequest request) {
-        return new Message.Forward(new ForwardedRequest(77, request.partition(), 1_000, 12, new ClientRequest.Feed(request)));
+        return new Message.Forward(
+                new ForwardedRequest(77, request.partition(), 1_000, 12, new ClientRequest.Feed(request)));
     }
 
     private static Message reply(FeedOutcome outcome) {

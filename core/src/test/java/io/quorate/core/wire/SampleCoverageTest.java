@@ -1,7 +1,5 @@
 package io.quorate.core.wire;
 
-import io.quorate.core.message.FeedOutcome;
-import io.quorate.core.message.FeedRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Command;
@@ -22,6 +20,8 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
@@ -64,8 +64,8 @@ class SampleCoverageTest {
                 WatchOutcome.class,
                 KeyChange.class,
                 RunOutcome.class,
-FeedRequest.class,
-FeedOutcome.class,
+                FeedRequest.class,
+                FeedOutcome.class,
                 Reply.class,
                 LogRecord.class,
                 Change.class);

@@ -48,7 +48,15 @@ class FeedsTest {
         run("settle", "wait 100ms", "settle");
         ask(new FeedRequest.Poll(0, 1, 10_000));
 
-        run("crash w1", "fence w2 w3 term 2", "wait 700ms", "settle", "lead w2 term 2", "settle", "wait 100ms", "settle");
+        run(
+                "crash w1",
+                "fence w2 w3 term 2",
+                "wait 700ms",
+                "settle",
+                "lead w2 term 2",
+                "settle",
+                "wait 100ms",
+                "settle");
 
         assertThat(outcome()).isEqualTo(messages(2, "a", 3));
     }
@@ -113,7 +121,8 @@ class FeedsTest {
 
     private void send(String... words) {
         Unit unit = Unit.of(new Arguments(Stream.of(words).map(Bytes::utf8).toList()));
-        var request = new RunRequest(0, 1, 0, 1 << 20, true, List.of(unit), List.of(), Optional.empty(), Optional.empty());
+        var request =
+                new RunRequest(0, 1, 0, 1 << 20, true, List.of(unit), List.of(), Optional.empty(), Optional.empty());
         cluster.submit("run", "w1", new ClientRequest.Run(request), 30_000 * Now.NANOS_PER_MILLI);
     }
 

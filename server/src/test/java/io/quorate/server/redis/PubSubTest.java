@@ -160,7 +160,9 @@ class PubSubTest {
         FakeConnection asker = connect(w1);
 
         assertThat(call(asker, "CLIENT LIST")).contains("worker=w1", "worker=w2");
-        assertThat(call(asker, "CLIENT LIST TYPE pubsub")).contains("flags=P db=0 sub=2 psub=1 ssub=0").doesNotContain("worker=w1");
+        assertThat(call(asker, "CLIENT LIST TYPE pubsub"))
+                .contains("flags=P db=0 sub=2 psub=1 ssub=0")
+                .doesNotContain("worker=w1");
         assertThat(call(asker, "CLIENT LIST TYPE normal")).doesNotContain("worker=w2");
     }
 
@@ -211,28 +213,33 @@ class PubSubTest {
 
     @Test
     void manySlowSubscribersShareALimit() {
-        List<FakeConnection> slow = IntStream.range(0, 8).mapToObj(_ -> connect(w1)).toList();
+        List<FakeConnection> slow =
+                IntStream.range(0, 8).mapToObj(_ -> connect(w1)).toList();
         slow.forEach(each -> call(each, "SUBSCRIBE a"));
 
         IntStream.range(0, 10).forEach(_ -> peers.publish("a", "x".repeat(1 << 20), false));
         peers.run(0);
 
-        List<FakeConnection> left = slow.stream().filter(each -> !each.isAborted).toList();
+        List<FakeConnection> left =
+                slow.stream().filter(each -> !each.isAborted).toList();
         assertThat(left).isNotEmpty();
         assertThat(left.stream().mapToLong(FakeConnection::unsentBytes).sum()).isLessThan(FakePeers.MAX_UNSENT_BYTES);
     }
 
     @Test
     void subscriptionsAndPatternsAreLimited() {
-        String channels = IntStream.rangeClosed(0, 65_536).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+        String channels =
+                IntStream.rangeClosed(0, 65_536).mapToObj(Integer::toString).collect(Collectors.joining(" "));
 
         assertThat(call(one, "SUBSCRIBE " + channels)).startsWith("-ERR a connection can have at most 65536");
-        assertThat(call(one, "SUBSCRIBE a " + "x".repeat(5_000))).startsWith("-ERR the channel name or pattern is longer");
+        assertThat(call(one, "SUBSCRIBE a " + "x".repeat(5_000)))
+                .startsWith("-ERR the channel name or pattern is longer");
         assertThat(call(one, "PSUBSCRIBE *" + "a".repeat(1_024))).startsWith("-ERR the patterns of a connection");
         assertThat(call(one, "PSUBSCRIBE " + "a".repeat(2_000) + "*")).endsWith(":1");
 
         call(two, "SUBSCRIBE " + "a".repeat(4_000));
-        assertThat(call(connect(w1), "PUBSUB CHANNELS *" + "a".repeat(5_000))).startsWith("-ERR the pattern takes too long");
+        assertThat(call(connect(w1), "PUBSUB CHANNELS *" + "a".repeat(5_000)))
+                .startsWith("-ERR the pattern takes too long");
     }
 
     @Test

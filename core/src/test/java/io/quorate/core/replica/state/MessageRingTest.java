@@ -24,7 +24,10 @@ class MessageRingTest {
         }
 
         assertThat(quiet.hasAllAfter(1)).isTrue();
-        assertThat(busy.after(0, Long.MAX_VALUE)).extracting(Published::index).hasSize(8).startsWith(93L);
+        assertThat(busy.after(0, Long.MAX_VALUE))
+                .extracting(Published::index)
+                .hasSize(8)
+                .startsWith(93L);
         assertThat(busy.hasAllAfter(92)).isTrue();
         assertThat(busy.hasAllAfter(91)).isFalse();
         assertThat(busy.indexBefore(93)).hasValue(92);

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** EVAL, EVALSHA and SCRIPT. The gateway compiles a script and sends its SHA-1 to the leader. */
 final class ScriptCommands {
@@ -29,15 +28,12 @@ final class ScriptCommands {
     private ScriptCommands() {}
 
     static List<CommandSpec<Preparation>> all() {
-        return Stream.concat(
-                        PubSubCommands.all().stream(),
-                        Stream.<CommandSpec<Preparation>>of(
-                                eval("EVAL", "EVALSHA", "Runs a Lua script."),
-                                eval("EVAL_RO", "EVALSHA_RO", "Runs a Lua script that only reads."),
-                                evalSha("EVALSHA"),
-                                evalSha("EVALSHA_RO"),
-                                SCRIPT.keyless("SCRIPT", -2, "Manages the script cache.", ScriptCommands::script)))
-                .toList();
+        return List.of(
+                eval("EVAL", "EVALSHA", "Runs a Lua script."),
+                eval("EVAL_RO", "EVALSHA_RO", "Runs a Lua script that only reads."),
+                evalSha("EVALSHA"),
+                evalSha("EVALSHA_RO"),
+                SCRIPT.keyless("SCRIPT", -2, "Manages the script cache.", ScriptCommands::script));
     }
 
     private static CommandSpec<LeaderCommand> atLeader(String name) {
