@@ -30,9 +30,14 @@ public final class Databases {
 
     private Databases() {}
 
-    /** Tells a marker from an ordinary value that has a marker's key. */
-    public static boolean isMarker(Value value) {
-        return value.contentType().equals(MARKER.contentType());
+    /** Whether a stored key and its value are a marker. An ordinary value can have the same key. */
+    public static boolean isMarker(Bytes storedKey, Value value) {
+        return value.contentType().equals(MARKER.contentType()) && storedKey.equals(prefix(of(storedKey)));
+    }
+
+    /** The inverse of {@link #stored}. */
+    public static Bytes clientKey(int database, Bytes storedKey) {
+        return storedKey.slice(prefix(database).length(), storedKey.length());
     }
 
     /** Returns the database whose prefix a stored key has, whether or not it is marked; 0 if there is none. */

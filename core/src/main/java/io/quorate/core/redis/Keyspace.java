@@ -170,7 +170,7 @@ public final class Keyspace {
         for (int other = 1; other < Databases.COUNT; other++) {
             Bytes prefix = Databases.prefix(other);
             Value marker = isInPartition.test(prefix) ? read(cell(prefix)).value : null;
-            if (marker != null && Databases.isMarker(marker)) {
+            if (marker != null && Databases.isMarker(prefix, marker)) {
                 others = others.union(new KeyRanges(List.of(prefix, Databases.end(other))));
             }
         }
@@ -227,7 +227,7 @@ public final class Keyspace {
             Cell marker = read(cell(Databases.prefix(context.database())));
             if (marker.value == null) {
                 change(marker, Databases.MARKER, Lifetime.FOREVER);
-            } else if (!Databases.isMarker(marker.value)) {
+            } else if (!Databases.isMarker(marker.storedKey, marker.value)) {
                 budget.exceed("database " + context.database() + " cannot be written until the key '" + marker.storedKey
                         + "' of database 0 is renamed or deleted");
             }

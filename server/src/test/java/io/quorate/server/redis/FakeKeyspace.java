@@ -1,5 +1,10 @@
 package io.quorate.server.redis;
 
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.log.ClockOffset;
+import io.quorate.core.replica.table.KeyTable;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -89,6 +94,9 @@ final class FakeKeyspace implements WorkerService {
     int unitsPerRun = RunRequest.MAX_UNITS;
 
     int level = FeatureLevel.CURRENT;
+    /** The keys in all pages so far. */
+    long scanned;
+
     int acks = 2;
     int partitions = PARTITIONS;
     private final Partitioning partitioning = new Partitioning(PARTITIONS);
@@ -258,6 +266,8 @@ final class FakeKeyspace implements WorkerService {
             Keyspace keyspace = new Keyspace(context, this::current);
             replies.add(new Interpreter(keyspace, scope).run(unit));
             if (!keyspace.budget().isExceeded()) {
+                index += keyspace.cleared().isEmpty() ? 0 : 1;
+                records.keySet().removeIf(key -> keyspace.cleared().contains(key) && partitioning.of(key) == request.partition());
                 for (Keyspace.Cell cell : keyspace.cells()) {
                     if (cell.isChanged()) {
                         index++;
@@ -283,21 +293,17 @@ final class FakeKeyspace implements WorkerService {
             callback.accept(planned);
             return;
         }
-        List<KeyedRecord> wanted = records.tailMap(request.start(), true).entrySet().stream()
-                .filter(each -> each.getKey().startsWith(request.prefix()))
-                .filter(each -> partitioning.of(each.getKey()) == request.partition())
-                .limit(request.limit() + 1L)
-                .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
-                .toList();
-        boolean more = wanted.size() > request.limit();
-        List<KeyedRecord> page = more ? wanted.subList(0, request.limit()) : wanted;
+        ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter())
+                .range(request.prefix())
+                .page(request, (from, limit) -> records.tailMap(from, true).entrySet().stream()
+                        .filter(each -> partitioning.of(each.getKey()) == request.partition())
+                        .limit(limit)
+                        .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
+                        .toList());
+        scanned += page.count();
         ReadOutcome.Served served =
                 new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));
-        callback.accept(new ScanOutcome.Page(
-                request.detail() == ScanDetail.COUNT ? List.of() : page,
-                page.size(),
-                more ? Optional.of(wanted.getLast().key()) : Optional.empty(),
-                served));
+        callback.accept(new ScanOutcome.Page(page.records(), page.count(), page.next(), served));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.server.redis;
 
+import io.quorate.core.cluster.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
@@ -53,6 +54,7 @@ class FlushCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"FLUSHALL", "flushall async", "FLUSHALL SYNC", "FLUSHDB", "FLUSHDB ASYNC", "FLUSHDB sync"})
     void eachPartitionIsClearedByOneWrite(String line) {
+        cluster.level = line.startsWith("FLUSHDB") ? FeatureLevel.V0_3 - 1 : FeatureLevel.V0_3;
         store("{t}", 200);
         store("k", 500);
         assertThat(connection.call(line)).isEqualTo("+OK");

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /** Caching and rate limiting of the key count. */
 class KeyCountTest {
-    private static final Optional<Count> ONE = Optional.of(new Count(1, 0));
-    private static final Optional<Count> TWO = Optional.of(new Count(2, 0));
+    private static final Optional<List<Count>> ONE = Optional.of(List.of(new Count(0, 1, 0)));
+    private static final Optional<List<Count>> TWO = Optional.of(List.of(new Count(0, 2, 0)));
 
     private final FakeKeyspace keyspace = new FakeKeyspace();
     private final Deque<Runnable> scans = new ArrayDeque<>();
     private final Deque<Runnable> timers = new ArrayDeque<>();
-    private final List<Optional<Count>> results = new ArrayList<>();
+    private final List<Optional<List<Count>>> results = new ArrayList<>();
     private final Cluster cluster = new Cluster(
             keyspace, FakeConnection.SETTINGS, () -> Caller.ANONYMOUS, (_, step) -> timers.addLast(step), failure -> {
                 throw failure;

@@ -42,7 +42,7 @@ final class PageBuilder {
     boolean endsBefore(Bytes key, Lookup state) {
         return isFull()
                 || (state instanceof Lookup.Found(Record record)
-                        && Databases.isMarker(record.value())
+                        && Databases.isMarker(key, record.value())
                         && !key.equals(request.start()));
     }
 

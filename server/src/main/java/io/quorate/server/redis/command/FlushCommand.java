@@ -1,5 +1,14 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.access.Caller;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.command.Interpreter;
+import java.util.List;
+import java.util.OptionalInt;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
@@ -17,7 +26,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time.
+ * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL, and
+ * FLUSHDB below feature level 4, remove all keys. Otherwise each leader decides which keys belong to the database.
  *
  * <p>After the first failure no further partition is started, and completed deletions are not rolled back.
  */
@@ -31,6 +41,11 @@ public final class FlushCommand {
     private final Partitioning partitioning;
     private final int partitions;
     private final AckTracker ackTracker;
+    private final Caller caller;
+
+    /** Empty for all databases. */
+    private final OptionalInt database;
+
     private final Consumer<Reply> callback;
     private final BitSet started = new BitSet();
     private long lastCandidate;
@@ -38,11 +53,13 @@ public final class FlushCommand {
     private Optional<Reply.Failure> failure = Optional.empty();
     private boolean ended;
 
-    private FlushCommand(Cluster cluster, AckTracker ackTracker, Consumer<Reply> callback) {
+    private FlushCommand(Cluster cluster, AckTracker ackTracker, Caller caller, OptionalInt database, Consumer<Reply> callback) {
         this.cluster = cluster;
         this.partitioning = cluster.partitioning().orElseThrow();
-        this.partitions = cluster.map().partitions();
+        this.partitions = database.orElse(0) > 0 ? 1 : cluster.map().partitions();
         this.ackTracker = ackTracker;
+        this.caller = caller;
+        this.database = database;
         this.callback = callback;
     }
 
@@ -56,14 +73,24 @@ public final class FlushCommand {
                     "ERR " + arguments.word(0) + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
             return new Prepared.Exclusive((cluster, ackTracker, callback) -> callback.accept(off));
         }
-        return new Prepared.Exclusive(
-                (cluster, ackTracker, callback) -> new FlushCommand(cluster, ackTracker, callback).advance());
+        Caller caller = client.caller();
+        int selected = client.database();
+        return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
+            if (arguments.word(0).equals("FLUSHALL") || (selected == 0 && !cluster.isUpgraded())) {
+                new FlushCommand(cluster, ackTracker, caller, OptionalInt.empty(), callback).advance();
+            } else if (Databases.mayFlush(selected, client.settings().access().of(caller))) {
+                new FlushCommand(cluster, ackTracker, caller, OptionalInt.of(selected), callback).advance();
+            } else {
+                callback.accept(Errors.of(client.settings().access().deny(caller, "FLUSHDB")));
+            }
+        });
     }
 
     private void advance() {
         while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started.cardinality() < partitions) {
             inFlight++;
-            clear(keyOfNext());
+            Bytes key = keyOfNext();
+ database.ifPresentOrElse(selected -> clearDatabase(selected, key), () -> clear(key));
         }
         if (inFlight == 0 && !ended) {
             ended = true;
@@ -74,7 +101,7 @@ public final class FlushCommand {
     /** Marks another partition as started and returns a key that hashes to it. */
     private Bytes keyOfNext() {
         while (true) {
-            Bytes candidate = Bytes.utf8(Long.toString(++lastCandidate));
+            Bytes candidate = Databases.stored(database.orElse(0), Bytes.utf8(Long.toString(++lastCandidate)));
             int partition = partitioning.of(candidate);
             if (!started.get(partition)) {
                 started.set(partition);
@@ -87,7 +114,7 @@ public final class FlushCommand {
         cluster.write(WriteRequest.of(new Command.Clear(key)), outcome -> {
             inFlight--;
             switch (outcome) {
-                case Outcome.Applied applied -> ackTracker.applied(partitioning.of(key), key, applied);
+                case Outcome.Applied applied -> ackTracker.applied(partitioning.of(key), applied);
                 case Outcome.NotApplied not -> failed(Errors.of(not.problem(), not.detail()));
                 case Outcome.Unknown unknown -> failed(Errors.of(unknown));
                 case Outcome.ConditionFailed _ ->
@@ -95,6 +122,35 @@ public final class FlushCommand {
             }
             advance();
         });
+    }
+
+    private void clearDatabase(int selected, Bytes key) {
+        RunRequest request = new RunRequest(
+                partitioning.of(key),
+                cluster.map().partitions(),
+                selected,
+                cluster.settings().maxValueBytes(),
+                true,
+                List.of(Interpreter.FLUSH),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        cluster.run(caller, request, outcome -> {
+            inFlight--;
+            switch (outcome) {
+                case RunOutcome.Done done when done.replies().getFirst() instanceof Reply.Failure why -> failed(why);
+                case RunOutcome.Done done -> ackTracker.applied(request.partition(), applied(done.acks()));
+                case RunOutcome.NotServed(Problem problem, String detail) -> failed(Errors.ofRead(problem, detail));
+                case RunOutcome.Unknown _ -> failed(Errors.of(new Outcome.Unknown("")));
+                case RunOutcome.ScriptMissing _ -> throw new IllegalStateException("a flush has no script");
+            }
+            advance();
+        });
+    }
+
+    private Outcome.Applied applied(int acks) {
+        return new Outcome.Applied(
+                Revision.NONE, false, acks, cluster.map().replicas(), cluster.map().writeQuorum(), Optional.empty());
     }
 
     private void failed(Reply.Failure why) {

@@ -1,5 +1,12 @@
 package io.quorate.server.redis.command;
 
+import java.util.ArrayList;
+import io.quorate.server.redis.execution.Cluster;
+import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import io.quorate.core.redis.Databases;
+import java.util.stream.IntStream;
+import io.quorate.core.access.Permissions;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.WorkerService.WorkerStatus;
@@ -41,20 +48,36 @@ final class InfoCommand {
             InfoCommand info = new InfoCommand(wanted);
             info.process(client, cluster.status());
             info.cluster(cluster.map(), cluster.status());
-            ClientRegistry registry = client.registry();
-            if (!client.rights().canRead(Bytes.EMPTY)) {
-                callback.accept(info.reply());
-            } else if (wanted.contains(KEYSPACE) && registry.beginListing()) {
-                registry.keyCount().count(cluster, count -> {
-                    registry.listingEnded();
-                    callback.accept(info.keyspace(count));
-                });
-            } else if (info.isWanted(KEYSPACE)) {
-                registry.keyCount().recent(cluster, count -> callback.accept(info.keyspace(count)));
-            } else {
-                callback.accept(info.reply());
-            }
+            info.countKeys(client, counts -> callback.accept(info.keyspace(counts)), () -> callback.accept(info.reply()));
         });
+    }
+
+    /** Only an explicit INFO keyspace counts afresh. The cached counts are for users who may read all keys. */
+    private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
+        ClientRegistry registry = client.registry();
+        Cluster cluster = client.cluster();
+        Permissions rights = client.rights();
+        Consumer<Optional<List<KeyCount.Count>>> onListed = counts -> {
+            registry.listingEnded();
+            onCounted.accept(counts);
+        };
+        if (!rights.canRead(Bytes.EMPTY)) {
+            List<Integer> readable = IntStream.range(1, Databases.COUNT)
+                    .filter(database -> rights.canRead(Databases.prefix(database)))
+                    .boxed()
+                    .toList();
+            if (!wanted.contains(KEYSPACE) || readable.isEmpty() || !cluster.isUpgraded() || !registry.beginListing()) {
+                otherwise.run();
+            } else {
+                KeyCount.countEach(cluster, readable, new ArrayList<>(), onListed);
+            }
+        } else if (wanted.contains(KEYSPACE) && registry.beginListing()) {
+            registry.keyCount().count(cluster, onListed);
+        } else if (isWanted(KEYSPACE)) {
+            registry.keyCount().recent(cluster, onCounted);
+        } else {
+            otherwise.run();
+        }
     }
 
     private boolean isWanted(String section) {
@@ -143,10 +166,11 @@ final class InfoCommand {
     }
 
     private void cluster(ClusterMap map, WorkerStatus status) {
+        // Clients pass this number to WAIT, which must not stall while a replica is down.
         section("Replication", """
                 role:master
                 connected_slaves:%d
-                """.formatted(Math.max(0, map.replicas() - 1)));
+                """.formatted(Math.max(0, map.writeQuorum() - 1)));
         section("Cluster", "cluster_enabled:0\n");
         section("Quorate", """
                 partitions:%d
@@ -164,12 +188,13 @@ final class InfoCommand {
                         map.version()));
     }
 
-    private Reply keyspace(Optional<KeyCount.Count> count) {
+    private Reply keyspace(Optional<List<KeyCount.Count>> counts) {
         section(
                 "Keyspace",
-                count.filter(known -> known.keys() > 0)
-                        .map(known -> "db0:keys=" + known.keys() + ",expires=" + known.expiring() + ",avg_ttl=0\n")
-                        .orElse(""));
+                counts.orElse(List.of()).stream()
+                        .filter(count -> count.keys() > 0)
+                        .map(count -> "db" + count.database() + ":keys=" + count.keys() + ",expires=" + count.expiring() + ",avg_ttl=0\n")
+                        .collect(Collectors.joining()));
         return reply();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.access.Permissions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanDetail;
 import io.quorate.core.scan.CountScan;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Caches the cluster's key count. Some clients request it on every connection and then ignore it, so a slow count runs
+ * Caches the key counts of all databases. Some clients request them on every connection and then ignore them, so a slow count runs
  * at most a tenth of the time, and only the first client waits for it. Confined to the event loop.
  */
 public final class KeyCount {
@@ -20,11 +21,11 @@ public final class KeyCount {
     private static final int IDLE_FACTOR = 10;
 
     /** @param expiring the number of keys with a TTL */
-    public record Count(long keys, long expiring) {}
+    public record Count(int database, long keys, long expiring) {}
 
     private final LongSupplier nanos;
-    private final List<Consumer<Optional<Count>>> waiting = new ArrayList<>();
-    private Optional<Count> known = Optional.empty();
+    private final List<Consumer<Optional<List<Count>>>> waiting = new ArrayList<>();
+    private Optional<List<Count>> known = Optional.empty();
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
@@ -34,21 +35,44 @@ public final class KeyCount {
     }
 
     /** Counts the keys without a time limit. On failure, returns the previous count, if any. */
-    public void count(Cluster cluster, Consumer<Optional<Count>> callback) {
+    public void count(Cluster cluster, Consumer<Optional<List<Count>>> callback) {
         long startNanos = nanos.getAsLong();
-        CountScan scan = new CountScan(cluster.map().partitions(), Bytes.EMPTY, ScanDetail.KEYS);
-        cluster.scan(scan, () -> {
+        countEach(cluster, List.of(0), new ArrayList<>(), counts -> {
             endedNanos = nanos.getAsLong();
             tookNanos = endedNanos - startNanos;
-            if (scan.failure().isEmpty()) {
-                known = Optional.of(new Count(scan.count(), scan.expiring()));
-            }
+            known = counts.or(() -> known);
             callback.accept(known);
         });
     }
 
+    /**
+     * Counts databases one after another, bypassing the cache; returns empty on failure. Database 0 is followed by all
+     * databases that have a marker.
+     *
+     * @param counted the counts so far, to which the others are added
+     */
+    static void countEach(
+            Cluster cluster, List<Integer> databases, List<Count> counted, Consumer<Optional<List<Count>>> callback) {
+        if (databases.isEmpty()) {
+            callback.accept(Optional.of(counted));
+            return;
+        }
+        int database = databases.getFirst();
+        DatabaseScans scans = new DatabaseScans(cluster, database, Permissions.ALL);
+        CountScan scan = new CountScan(scans.partitions(), Bytes.EMPTY, ScanDetail.KEYS);
+        scans.scan(scan, () -> {
+            if (scan.failure().isPresent()) {
+                callback.accept(Optional.empty());
+                return;
+            }
+            counted.add(new Count(database, scan.count(), scan.expiring()));
+            List<Integer> others = database == 0 ? List.copyOf(scans.skipped()) : databases.subList(1, databases.size());
+            countEach(cluster, others, counted, callback);
+        });
+    }
+
     /** Returns a possibly stale count; empty if none is available within the request timeout. */
-    public void recent(Cluster cluster, Consumer<Optional<Count>> callback) {
+    public void recent(Cluster cluster, Consumer<Optional<List<Count>>> callback) {
         boolean isSlow = tookNanos > QUICK_NANOS;
         if (!isCounting && (!isSlow || nanos.getAsLong() - endedNanos >= IDLE_FACTOR * tookNanos)) {
             isCounting = true;
@@ -66,9 +90,9 @@ public final class KeyCount {
         });
     }
 
-    private void counted(Optional<Count> now) {
+    private void counted(Optional<List<Count>> now) {
         isCounting = false;
-        List<Consumer<Optional<Count>>> waiters = List.copyOf(waiting);
+        List<Consumer<Optional<List<Count>>>> waiters = List.copyOf(waiting);
         waiting.clear();
         waiters.forEach(each -> each.accept(now));
     }

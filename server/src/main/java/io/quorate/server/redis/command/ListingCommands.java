@@ -42,25 +42,29 @@ final class ListingCommands {
                         "Iterates over keys with a cursor.",
                         (arguments, client) -> ScanCommand.of(arguments, client)),
                 LISTING.keyless("KEYS", 2, "Returns the keys that match a pattern.", ListingCommands::keys),
-                LISTING.keyless("DBSIZE", 1, "Counts all keys.", (arguments, client) -> count(client)),
+                LISTING.keyless("DBSIZE", 1, "Counts the keys of the database.", (arguments, client) -> count(client)),
                 LISTING.keyless(
                         "RANDOMKEY",
                         1,
                         "Returns a random key.",
-                        (arguments, client) -> new Prepared.Exclusive(
-                                (cluster, ackTracker, callback) -> RandomKey.find(cluster, callback))),
-                flush("FLUSHALL", "Deletes all keys."),
-                flush("FLUSHDB", "Deletes all keys of database 0, the only database."));
+                        (arguments, client) -> randomKey(DatabaseScans.of(client))),
+                flush("FLUSHALL", "Deletes the keys of all databases."),
+                flush("FLUSHDB", "Deletes the keys of the database."));
     }
 
     private static CommandSpec<Preparation> flush(String name, String summary) {
         return new CommandSpec<>(name, -1, CommandFamily.LISTING, List.of("write"), 0, 0, 0, summary, FlushCommand::of);
     }
 
+    private static Prepared randomKey(DatabaseScans scans) {
+        return new Prepared.Exclusive((cluster, ackTracker, callback) -> RandomKey.find(scans, callback));
+    }
+
     private static Prepared count(ClientState client) {
+        DatabaseScans scans = DatabaseScans.of(client);
         return listing(client, (cluster, ackTracker, callback) -> {
-            CountScan scan = new CountScan(cluster.map().partitions(), Bytes.EMPTY);
-            cluster.scan(
+            CountScan scan = new CountScan(scans.partitions(), Bytes.EMPTY);
+            scans.scan(
                     scan,
                     () -> callback.accept(
                             scan.failure().<Reply>map(Errors::of).orElseGet(() -> new Reply.Int(scan.count()))));
@@ -69,8 +73,9 @@ final class ListingCommands {
 
     private static Prepared keys(Arguments arguments, ClientState client) {
         Glob glob = new Glob(arguments.at(1));
+DatabaseScans scans = DatabaseScans.of(client);
         return listing(
-                client, (cluster, ackTracker, callback) -> new KeysScan(cluster, glob, callback).page(Bytes.EMPTY));
+                client, (cluster, ackTracker, callback) -> new KeysScan(scans, glob, callback).page(Bytes.EMPTY));
     }
 
     /** Wraps a cluster-wide scan in the limit on concurrent scans. */
@@ -89,26 +94,26 @@ final class ListingCommands {
 
     /** Collects the reply to KEYS page by page. */
     private static final class KeysScan {
-        private final Cluster cluster;
+        private final DatabaseScans scans;
         private final Glob glob;
         private final Consumer<Reply> callback;
         private final List<Reply> found = new ArrayList<>();
         private long bytes;
 
-        KeysScan(Cluster cluster, Glob glob, Consumer<Reply> callback) {
-            this.cluster = cluster;
+        KeysScan(DatabaseScans scans, Glob glob, Consumer<Reply> callback) {
+            this.scans = scans;
             this.glob = glob;
             this.callback = callback;
         }
 
         void page(Bytes from) {
-            if (glob.prefix().length() > Limits.MAX_KEY_BYTES) {
+            if (!scans.isPossible(glob.prefix())) {
                 callback.accept(new Reply.Array(List.of()));
                 return;
             }
             MergedScan scan = new MergedScan(
-                    cluster.map().partitions(), glob.prefix(), from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
-            cluster.scan(scan, () -> add(scan));
+                    scans.partitions(), glob.prefix(), from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
+            scans.scan(scan, () -> add(scan));
         }
 
         private void add(MergedScan scan) {
@@ -136,37 +141,39 @@ final class ListingCommands {
     private static final class RandomKey {
         private static final int SAMPLE_SIZE = 100;
 
-        private final Cluster cluster;
+        private final DatabaseScans scans;
         private final int partitions;
         private final Consumer<Reply> callback;
 
-        private RandomKey(Cluster cluster, Consumer<Reply> callback) {
-            this.cluster = cluster;
-            this.partitions = cluster.map().partitions();
+        private RandomKey(DatabaseScans scans, Consumer<Reply> callback) {
+            this.scans = scans;
+            this.partitions = scans.partitions();
             this.callback = callback;
         }
 
-        static void find(Cluster cluster, Consumer<Reply> callback) {
-            RandomKey search = new RandomKey(cluster, callback);
-            search.scanPartition(ThreadLocalRandom.current().nextInt(search.partitions), search.partitions);
+        static void find(DatabaseScans scans, Consumer<Reply> callback) {
+            RandomKey search = new RandomKey(scans, callback);
+            search.scanPartition(ThreadLocalRandom.current().nextInt(search.partitions), Bytes.EMPTY, search.partitions);
         }
 
-        private void scanPartition(int partition, int left) {
+        private void scanPartition(int partition, Bytes from, int left) {
             if (left == 0) {
                 callback.accept(Reply.NULL);
                 return;
             }
             ScanRequest some = new ScanRequest(
-                    partition, Bytes.EMPTY, Bytes.EMPTY, SAMPLE_SIZE, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
-            cluster.scan(some, outcome -> {
+                    partition, Bytes.EMPTY, from, SAMPLE_SIZE, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+            scans.scan(some, outcome -> {
                 switch (outcome) {
                     case ScanOutcome.NotServed failure -> callback.accept(Errors.of(failure));
                     case ScanOutcome.Page page -> {
-                        if (page.records().isEmpty()) {
-                            scanPartition((partition + 1) % partitions, left - 1);
-                        } else {
-                            callback.accept(new Reply.Bulk(anyOf(page.records())));
-                        }
+                        if (!page.records().isEmpty()) {
+    callback.accept(new Reply.Bulk(anyOf(page.records())));
+} else if (page.next().isPresent()) {
+    scanPartition(partition, page.next().get(), left);
+} else {
+    scanPartition((partition + 1) % partitions, Bytes.EMPTY, left - 1);
+}
                     }
                 }
             });

@@ -40,6 +40,7 @@ final class ScanCommand {
     private record Options(Glob glob, int count, boolean stringsToo) {}
 
     private final Cluster cluster;
+    private final DatabaseScans scans;
     private final ScanPositions positions;
     private final Options options;
     private final Consumer<Reply> callback;
@@ -47,7 +48,8 @@ final class ScanCommand {
     private int left;
     private int partitionsLeft = MAX_PARTITIONS;
 
-    private ScanCommand(Cluster cluster, ScanPositions positions, Options options, Consumer<Reply> callback) {
+    private ScanCommand(Cluster cluster, DatabaseScans scans, ScanPositions positions, Options options, Consumer<Reply> callback) {
+this.scans = scans;
         this.cluster = cluster;
         this.positions = positions;
         this.options = options;
@@ -58,11 +60,12 @@ final class ScanCommand {
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
         long cursor = cursor(arguments.at(1));
         Options options = options(arguments);
-        boolean none = !options.stringsToo() || options.glob().prefix().length() > Limits.MAX_KEY_BYTES;
+        DatabaseScans scans = DatabaseScans.of(client);
+boolean none = !options.stringsToo() || !scans.isPossible(options.glob().prefix());
         return none
                 ? Prepared.known(reply(0, List.of()))
                 : new Prepared.Exclusive((cluster, ackTracker, callback) ->
-                        new ScanCommand(cluster, client.positions(), options, callback).find(cursor));
+                        new ScanCommand(cluster, scans, client.positions(), options, callback).find(cursor));
     }
 
     private static long cursor(Bytes given) throws CommandException {
@@ -132,7 +135,7 @@ final class ScanCommand {
 
     /** Starts at the first partition, or at the only matching one if the prefix contains a complete hash tag. */
     private void start() {
-        var only = cluster.partitioning().orElseThrow().ofAll(options.glob().prefix());
+        var only = scans.partitionOf(options.glob().prefix());
         scanPartition(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY));
     }
 
@@ -144,7 +147,7 @@ final class ScanCommand {
                 left,
                 ScanRequest.MAX_BYTES,
                 ScanDetail.KEYS);
-        cluster.scan(request, outcome -> {
+        scans.scan(request, outcome -> {
             switch (outcome) {
                 case ScanOutcome.NotServed failure -> notServed(position, failure);
                 case ScanOutcome.Page page -> addPage(position, page);
@@ -182,10 +185,7 @@ final class ScanCommand {
         if (inPartition.isPresent()) {
             return inPartition.map(from -> new ScanPositions.Position(partition, from));
         }
-        boolean last = partition + 1 >= cluster.map().partitions()
-                || cluster.partitioning()
-                        .orElseThrow()
-                        .ofAll(options.glob().prefix())
+        boolean last = partition + 1 >= scans.partitions() || scans.partitionOf(options.glob().prefix())
                         .isPresent();
         return last ? Optional.empty() : Optional.of(new ScanPositions.Position(partition + 1, Bytes.EMPTY));
     }

@@ -1,0 +1,135 @@
+package io.quorate.server.redis.command;
+
+import java.util.SortedSet;
+import io.quorate.api.Bytes;
+import io.quorate.server.redis.execution.Cluster;
+import java.util.function.Consumer;
+import io.quorate.core.redis.Databases;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Limits;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import io.quorate.core.scan.PartitionScans;
+import io.quorate.core.access.Permissions;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanOutcome;
+import io.quorate.api.ScanRequest;
+import java.util.TreeSet;
+/**
+ * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
+ * database other than 0 appears as a cluster with one partition.
+ *
+ * <p>Database 0 leaves out the marked databases. A leader ends a page before every marker, so only a page that starts
+ * under a database's prefix can have such keys. The marker is looked up before that page is read.
+ */
+final class DatabaseScans {
+    private final Cluster cluster;
+    private final int database;
+    private final Permissions permissions;
+    private final SortedSet<Integer> skipped = new TreeSet<>();
+
+    DatabaseScans(Cluster cluster, int database, Permissions permissions) {
+        this.cluster = cluster;
+        this.database = database;
+        this.permissions = permissions;
+    }
+
+    /** Scans the database that the client has selected now. */
+    static DatabaseScans of(ClientState client) {
+        return new DatabaseScans(client.cluster(), client.database(), client.rights());
+    }
+
+    int partitions() {
+        return database > 0 ? 1 : cluster.map().partitions();
+    }
+
+    /** Returns the partition of all keys with this prefix, if there is only one. */
+    OptionalInt partitionOf(Bytes prefix) {
+        return database > 0
+                ? OptionalInt.of(0)
+                : cluster.partitioning().orElseThrow().ofAll(prefix);
+    }
+
+    /** Whether a key can have this prefix. */
+    boolean isPossible(Bytes prefix) {
+        return Databases.prefix(database).length() + prefix.length() <= Limits.MAX_KEY_BYTES;
+    }
+
+    /** The marked databases that the scans have left out so far. */
+    SortedSet<Integer> skipped() {
+        return skipped;
+    }
+
+    /** Issues partition scans until the whole scan has ended. */
+    void scan(PartitionScans scans, Runnable onEnd) {
+        advance(scans, new boolean[1], onEnd);
+    }
+
+    private void advance(PartitionScans scans, boolean[] hasEnded, Runnable onEnd) {
+        for (ScanRequest request : scans.nextRequests()) {
+            scan(request, outcome -> {
+                scans.onReply(request.partition(), outcome);
+                advance(scans, hasEnded, onEnd);
+            });
+        }
+        if (scans.isFinished() && !hasEnded[0]) {
+            hasEnded[0] = true;
+            onEnd.run();
+        }
+    }
+
+    /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */
+    void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
+        if (database > 0) {
+            cluster.scan(
+                    stored(request),
+                    outcome -> callback.accept(outcome instanceof ScanOutcome.Page page ? withoutPrefix(page) : outcome));
+            return;
+        }
+        int other = Databases.of(request.start());
+        // A user who cannot read the marker has named these keys with their prefix, and has a grant for them.
+        if (other > 0 && cluster.isUpgraded() && permissions.canRead(Databases.prefix(other))) {
+            scanUnlessMarked(other, request, callback);
+        } else {
+            cluster.scan(request, callback);
+        }
+    }
+
+    private void scanUnlessMarked(int other, ScanRequest request, Consumer<ScanOutcome> callback) {
+        Bytes marker = Databases.prefix(other);
+        cluster.scan(new ScanRequest(request.partition(), marker, marker, 1, 1, ScanDetail.VALUES), outcome -> {
+            if (!(outcome instanceof ScanOutcome.Page page)) {
+                callback.accept(outcome);
+            } else if (page.records().stream()
+                    .anyMatch(first -> Databases.isMarker(first.key(), first.record().value()))) {
+                skipped.add(other);
+                Optional<Bytes> next = Optional.of(Databases.end(other)).filter(end -> end.startsWith(request.prefix()));
+                callback.accept(new ScanOutcome.Page(List.of(), 0, next, page.served()));
+            } else {
+                cluster.scan(request, callback);
+            }
+        });
+    }
+
+    private ScanRequest stored(ScanRequest request) {
+        Bytes marker = Databases.prefix(database);
+        Bytes from = request.from().isEmpty() ? marker.successor() : Databases.stored(database, request.from());
+        return new ScanRequest(
+                cluster.partitioning().orElseThrow().of(marker),
+                Databases.stored(database, request.prefix()),
+                // A cursor from another database can be too long.
+                from.slice(0, Math.min(from.length(), Limits.MAX_KEY_BYTES + 1)),
+                request.limit(),
+                request.maxBytes(),
+                request.detail());
+    }
+
+    private ScanOutcome withoutPrefix(ScanOutcome.Page page) {
+        List<KeyedRecord> records = page.records().stream()
+                .map(each -> new KeyedRecord(Databases.clientKey(database, each.key()), each.record()))
+                .toList();
+        return new ScanOutcome.Page(
+                records, page.count(), page.next().map(next -> Databases.clientKey(database, next)), page.served());
+    }
+}
