@@ -1,5 +1,8 @@
 package io.quorate.core.redis;
 
+import io.quorate.api.Limits;
+import java.util.Set;
+import java.util.TreeSet;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -31,6 +34,24 @@ public final class Keyspace {
     /** What the units of a request have in common. */
     public record Context(
             int database, long nowMillis, int maxValueBytes, KeyspaceEvents events, RedisEnvironment environment) {}
+
+    /**
+     * Keys in ascending order.
+     *
+     * @param next the start of the next page; empty if this is the last
+     */
+    public record Page(List<Bytes> keys, Optional<Bytes> next) {
+        public static final Page EMPTY = new Page(List.of(), Optional.empty());
+    }
+
+    /** Lists the unexpired stored keys of the partition. */
+    public interface Pages {
+        /** Returns about {@code limit} keys with the prefix, starting at {@code from}. */
+        Page read(Bytes prefix, Bytes from, int limit);
+    }
+
+    /** The pages that a unit lists. Each may have to be loaded, after which the unit runs again. */
+    public static final int MAX_PAGES = 64;
 
     /** A key that the unit has used. */
     public static final class Cell {
@@ -80,16 +101,27 @@ public final class Keyspace {
 
     private final Context context;
     private final Function<Bytes, Optional<Record>> source;
+    private final Pages pages;
     private final Budget budget = new Budget();
     private final Map<Bytes, Cell> cells = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
     private KeyRanges cleared = KeyRanges.NONE;
+    private int listedPages;
+    private int listedKeys;
     private long readBytes;
     private long changedBytes;
     private long touchedBytes;
 
-    /** @param source returns the unexpired record of a stored key, with its expiry as a Unix time */
+    /** Creates a keyspace for commands that name their keys. */
     public Keyspace(Context context, Function<Bytes, Optional<Record>> source) {
+        this(context, source, (_, _, _) -> {
+            throw new IllegalStateException("only a leader lists keys");
+        });
+    }
+
+    /** @param source returns the unexpired record of a stored key, with its expiry as a Unix time */
+    public Keyspace(Context context, Function<Bytes, Optional<Record>> source, Pages pages) {
+        this.pages = pages;
         this.context = context;
         this.source = source;
     }
@@ -125,6 +157,43 @@ public final class Keyspace {
     /** Returns the revision that a stored key had before this unit, or {@link Revision#NONE}. */
     public Revision revision(Bytes storedKey) {
         return read(cell(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
+    }
+
+    /** Lists keys of a database other than 0; see {@link Pages#read}. Returns a last page once the budget is exceeded. */
+    public Page page(Bytes prefix, Bytes from, int limit) {
+        int database = context.database();
+        Bytes storedPrefix = Databases.stored(database, prefix);
+        Bytes start = from.isEmpty() ? Databases.prefix(database).successor() : Databases.stored(database, from);
+        if (++listedPages > MAX_PAGES) {
+            budget.exceed("a transaction or script can list at most " + MAX_PAGES + " pages of keys");
+        }
+        if (budget.isExceeded()
+                || storedPrefix.length() > Limits.MAX_KEY_BYTES
+                || start.length() > Limits.MAX_KEY_BYTES + 1) {
+            return Page.EMPTY;
+        }
+        Page stored = pages.read(storedPrefix, start, limit);
+        Set<Bytes> keys = new TreeSet<>(stored.keys());
+        for (Cell cell : cells.values()) {
+            Bytes key = cell.storedKey;
+            if (cell.isChanged && cell.value == null) {
+                keys.remove(key);
+            } else if (cell.isChanged
+                    && key.startsWith(storedPrefix)
+                    && key.compareTo(start) >= 0
+                    && stored.next().map(next -> key.compareTo(next) < 0).orElse(true)) {
+                keys.add(key);
+            }
+        }
+        budget.charge(cells.size());
+        listedKeys += keys.size();
+        touchedBytes += (long) keys.size() * Budget.CHANGE_BYTES;
+        if (listedKeys > Budget.MAX_KEYS) {
+            budget.exceed("a transaction or script can list at most " + Budget.MAX_KEYS + " keys");
+        }
+        return new Page(
+                keys.stream().map(key -> Databases.clientKey(database, key)).toList(),
+                stored.next().map(next -> Databases.clientKey(database, next)));
     }
 
     /** Sets a value. An expiry time that has passed deletes the key. */

@@ -1,5 +1,6 @@
 package io.quorate.server.backup;
 
+import java.util.UUID;
 import io.quorate.core.access.AccessRules;
 import java.util.ArrayList;
 import io.quorate.core.backup.BackupFile;

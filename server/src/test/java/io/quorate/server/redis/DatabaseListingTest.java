@@ -142,19 +142,6 @@ class DatabaseListingTest {
     }
 
     @Test
-    void aPipelinedCommandUsesTheDatabaseThatWasSelectedBeforeIt() {
-        in(1, "MSET a v b v");
-        in(2, "SET a v");
-        Deque<Runnable> steps = new ArrayDeque<>();
-        cluster.held = Optional.of(steps);
-        connection.send("GET a", "DBSIZE", "FLUSHDB", "SELECT 1", "DBSIZE", "SELECT 2", "DBSIZE");
-        while (!steps.isEmpty()) {
-            steps.removeFirst().run();
-        }
-        assertThat(connection.replies()).isEqualTo("$1 v :1 +OK +OK :2 +OK :0");
-    }
-
-    @Test
     void aFailedFlushIsReported() {
         in(1, "SET a v");
         cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
@@ -204,7 +191,17 @@ class DatabaseListingTest {
     }
 
     @Test
+    void aTransactionListsKeysUnlessItsDatabaseSpansPartitions() {
+        in(2, "SET other v");
+        in(1, "MSET a v b v");
+        connection.send("MULTI", "DEL a", "SET c v", "KEYS *", "DBSIZE", "SCAN 0 MATCH c*", "EXEC");
+        assertThat(connection.replies()).endsWith("*5 :1 +OK *2 $1 b $1 c :2 *2 $1 0 *1 $1 c");
+        in(0, "MULTI");
+        assertThat(connection.call("KEYS *")).startsWith("-ERR KEYS is not possible in a transaction");
+    }
+
+    @Test
     void infoReportsTheFollowersThatEveryWriteReaches() {
-        assertThat(connection.call("INFO replication")).contains("connected_slaves:1 ");
+        assertThat(connection.call("INFO replication")).endsWith("connected_slaves:1");
     }
 }

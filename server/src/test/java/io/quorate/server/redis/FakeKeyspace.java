@@ -263,7 +263,7 @@ final class FakeKeyspace implements WorkerService {
                     request.maxValueBytes(),
                     current,
                     RedisEnvironment.NONE);
-            Keyspace keyspace = new Keyspace(context, this::current);
+            Keyspace keyspace = new Keyspace(context, this::current, this::page);
             replies.add(new Interpreter(keyspace, scope).run(unit));
             if (!keyspace.budget().isExceeded()) {
                 index += keyspace.cleared().isEmpty() ? 0 : 1;
@@ -280,6 +280,13 @@ final class FakeKeyspace implements WorkerService {
             }
         }
         return new RunOutcome.Done(replies, index > before ? acks : 0, publishedIndex, false);
+    }
+
+    private Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
+        List<Bytes> keys = records.tailMap(from).keySet().stream()
+                .filter(key -> key.startsWith(prefix) && current(key).isPresent())
+                .toList();
+        return new Keyspace.Page(keys.stream().limit(limit).toList(), keys.stream().skip(limit).findFirst());
     }
 
     @Override

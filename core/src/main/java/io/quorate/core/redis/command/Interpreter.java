@@ -112,7 +112,9 @@ public final class Interpreter {
 
     private Reply execute(CommandSpec<LeaderCommand> spec, Arguments command) {
         try {
-            if (!spec.isAllowed(command, database, scope.permissions())) {
+            if (!spec.isAllowed(command, database, scope.permissions())
+                    || (spec.family() == CommandFamily.LISTING
+                            && !scope.permissions().canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
                 keyspace.context().environment().denied(scope.user(), spec.name());
                 throw Errors.notAllowed(spec.name());
             }

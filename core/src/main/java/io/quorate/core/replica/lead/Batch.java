@@ -92,6 +92,10 @@ final class Batch {
         return changedKeys(space).contains(key);
     }
 
+    List<Change> openChanges() {
+        return changes;
+    }
+
     /** Whether the open entry stays within its usual size with that many more changes and bytes. */
     boolean hasRoomFor(int moreChanges, long moreBytes) {
         return changes.size() + moreChanges < MAX_CHANGES && bytes + moreBytes <= MAX_BYTES;

@@ -1,5 +1,9 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.core.redis.Keyspace;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanRequest;
+import org.jspecify.annotations.Nullable;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
@@ -20,7 +24,8 @@ import java.util.Set;
  *
  * <p>A record that the store cannot supply at once is a <em>miss</em>, and reads as absent. The unit runs on, only to find
  * its other misses. Its result is discarded, the misses are loaded together, and it runs again. Loaded records stay valid
- * as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that load has completed.
+ * as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that load has completed. A page
+ * of keys is always a miss at first; one is loaded in each round.
  */
 final class RunView {
 
@@ -31,6 +36,8 @@ final class RunView {
     private final Batch batch;
     private final Map<StoreKey, Optional<Record>> stored = new LinkedHashMap<>();
     private final Set<StoreKey> misses = new LinkedHashSet<>();
+    private final Map<ScanRequest, ScannedKeys> pages = new LinkedHashMap<>();
+    private @Nullable ScanRequest missedPage;
     private long requiredIndex;
     private int loading;
     private long loadedBytes;
@@ -44,15 +51,32 @@ final class RunView {
 
     /** Returns a client key's record with wall-clock times; empty if it is missing or expired. */
     Optional<Record> unexpired(Bytes key) {
-        Optional<Record> found = read(Space.KEYS, key);
-        if (found.isPresent() && found.get().expiredAt(batch.logTimeMillis())) {
-            if (!found.get().expiredAt(replica.table().logTimeMillis())) {
-                // Log time must reach the expiry before a client sees it, or a later leader could return the key again.
-                requiredIndex = batch.advanceTimeTo(found.get().expiresMillis());
-            }
-            return Optional.empty();
+        return read(Space.KEYS, key)
+                .filter(record -> !hasExpired(record.expiresMillis()))
+                .map(batch.evaluation()::toWallTime);
+    }
+
+    private boolean hasExpired(long expiresMillis) {
+        if (expiresMillis > batch.logTimeMillis()) {
+            return false;
         }
-        return found.map(batch.evaluation()::toWallTime);
+        if (expiresMillis > replica.table().logTimeMillis()) {
+            // Log time must reach the expiry before a client sees it, or a later leader could return the key again.
+            requiredIndex = batch.advanceTimeTo(expiresMillis);
+        }
+        return true;
+    }
+
+    /** Implements {@link Keyspace.Pages}. */
+    Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
+        var request = new ScanRequest(replica.partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+        ScannedKeys keys = pages.get(request);
+        if (keys == null || !keys.catchUp(replica.log(), batch.openChanges())) {
+            missedPage = missedPage == null ? request : missedPage;
+            return Keyspace.Page.EMPTY;
+        }
+        requiredIndex = batch.lastAssignedIndex();
+        return keys.unexpired(this::hasExpired);
     }
 
     /** Returns a record as stored, expired or not. */
@@ -88,7 +112,7 @@ final class RunView {
     }
 
     boolean hasMisses() {
-        return !misses.isEmpty();
+        return !misses.isEmpty() || missedPage != null;
     }
 
     void require(long index) {
@@ -112,6 +136,20 @@ final class RunView {
             case Lookup.Absent _ -> Optional.empty();
             case Lookup.NotInMemory _ -> record;
         });
+        Runnable failed = () -> {
+            hasFailed = true;
+            loadEnded(onLoaded, onFailed);
+        };
+        ScanRequest request = missedPage;
+        if (request != null) {
+            missedPage = null;
+            loading++;
+            long applied = replica.table().applied().index();
+            replica.storeReads().scan(request, page -> {
+                pages.put(request, new ScannedKeys(request, page, applied));
+                loadEnded(onLoaded, onFailed);
+            }, failed);
+        }
         Iterator<StoreKey> each = misses.iterator();
         while (each.hasNext() && loading < Runs.MAX_LOADS) {
             StoreKey at = each.next();
@@ -125,11 +163,7 @@ final class RunView {
                                 stored.put(at, record);
                                 loadedBytes += record.map(Record::bytes).orElse(0L);
                                 loadEnded(onLoaded, onFailed);
-                            },
-                            () -> {
-                                hasFailed = true;
-                                loadEnded(onLoaded, onFailed);
-                            });
+                            }, failed);
         }
     }
 
@@ -151,5 +185,6 @@ final class RunView {
     /** Forgets the loaded records, because the request waits without a load that keeps later changes in memory. */
     void forget() {
         stored.clear();
+        pages.clear();
     }
 }

@@ -107,7 +107,8 @@ final class Runs {
 
     void run(Origin origin, RunRequest request, long deadlineNanos) {
         int waiting = lease.waiting() + uncommitted.size() + held.size() + context.scripts.waiting();
-        if (waiting + replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
+        int reading = replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
+if (waiting + reading >= context.settings.maxWaiting()) {
             reject(origin, Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition);
             return;
         }
@@ -205,7 +206,7 @@ final class Runs {
         long nowMillis = batch.evaluation().wallMillis();
         var shared =
                 new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis);
-        Keyspace keyspace = new Keyspace(shared, run.view::unexpired);
+        Keyspace keyspace = new Keyspace(shared, run.view::unexpired, run.view::page);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
         Reply reply = interpreter.run(log.next());
         context.scripts.charge(interpreter.work());

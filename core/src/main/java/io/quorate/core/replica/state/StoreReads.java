@@ -96,4 +96,8 @@ public final class StoreReads {
     public int loadsInFlight() {
         return loads.size();
     }
+
+    public int scansInFlight() {
+        return scans.size();
+    }
 }

@@ -1,5 +1,7 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.redis.command.LeaderCommand;
+import io.quorate.core.redis.command.ListingCalls;
 import static io.quorate.core.redis.command.CommandFamily.LISTING;
 
 import io.quorate.api.Bytes;
@@ -36,13 +38,9 @@ final class ListingCommands {
 
     static List<CommandSpec<Preparation>> all() {
         return List.of(
-                LISTING.keyless(
-                        "SCAN",
-                        -2,
-                        "Iterates over keys with a cursor.",
-                        (arguments, client) -> ScanCommand.of(arguments, client)),
-                LISTING.keyless("KEYS", 2, "Returns the keys that match a pattern.", ListingCommands::keys),
-                LISTING.keyless("DBSIZE", 1, "Counts the keys of the database.", (arguments, client) -> count(client)),
+                alsoAtLeader("SCAN", ScanCommand::of),
+                alsoAtLeader("KEYS", ListingCommands::keys),
+                alsoAtLeader("DBSIZE", (arguments, client) -> count(client)),
                 LISTING.keyless(
                         "RANDOMKEY",
                         1,
@@ -50,6 +48,14 @@ final class ListingCommands {
                         (arguments, client) -> randomKey(DatabaseScans.of(client))),
                 flush("FLUSHALL", "Deletes the keys of all databases."),
                 flush("FLUSHDB", "Deletes the keys of the database."));
+    }
+
+    /** Inside a transaction, the leader runs the command if the database is in one partition. */
+    private static CommandSpec<Preparation> alsoAtLeader(String name, Preparation direct) {
+        CommandSpec<LeaderCommand> spec = ListingCalls.all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        return spec.withHandler((arguments, client) -> client.database() > 0 && client.transaction().isPresent()
+                ? new Prepared.Keyed(spec, arguments, Optional.empty())
+                : direct.of(arguments, client));
     }
 
     private static CommandSpec<Preparation> flush(String name, String summary) {

@@ -1,5 +1,6 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.redis.command.ScanOptions;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
@@ -26,7 +27,6 @@ import java.util.function.Consumer;
  * the iteration is returned exactly once.
  */
 final class ScanCommand {
-    private static final int DEFAULT_COUNT = 10;
 
     /** Limits the partitions per call, so that a scan of empty partitions returns promptly. */
     private static final int MAX_PARTITIONS = 64;
@@ -37,18 +37,17 @@ final class ScanCommand {
                     + " minutes, and none over a restart):"
                     + " begin again with 0");
 
-    private record Options(Glob glob, int count, boolean stringsToo) {}
 
     private final Cluster cluster;
     private final DatabaseScans scans;
     private final ScanPositions positions;
-    private final Options options;
+    private final ScanOptions options;
     private final Consumer<Reply> callback;
     private final List<Reply> found = new ArrayList<>();
     private int left;
     private int partitionsLeft = MAX_PARTITIONS;
 
-    private ScanCommand(Cluster cluster, DatabaseScans scans, ScanPositions positions, Options options, Consumer<Reply> callback) {
+    private ScanCommand(Cluster cluster, DatabaseScans scans, ScanPositions positions, ScanOptions options, Consumer<Reply> callback) {
 this.scans = scans;
         this.cluster = cluster;
         this.positions = positions;
@@ -59,9 +58,9 @@ this.scans = scans;
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
         long cursor = cursor(arguments.at(1));
-        Options options = options(arguments);
+        ScanOptions options = ScanOptions.of(arguments);
         DatabaseScans scans = DatabaseScans.of(client);
-boolean none = !options.stringsToo() || !scans.isPossible(options.glob().prefix());
+boolean none = !options.includesStrings() || !scans.isPossible(options.glob().prefix());
         return none
                 ? Prepared.known(reply(0, List.of()))
                 : new Prepared.Exclusive((cluster, ackTracker, callback) ->
@@ -76,27 +75,6 @@ boolean none = !options.stringsToo() || !scans.isPossible(options.glob().prefix(
         return Long.parseLong(text);
     }
 
-    private static Options options(Arguments arguments) throws CommandException {
-        Glob glob = new Glob(Bytes.utf8("*"));
-        long count = DEFAULT_COUNT;
-        boolean strings = true;
-        for (int index = 2; index < arguments.count(); index += 2) {
-            if (index + 1 == arguments.count()) {
-                throw Errors.syntax();
-            }
-            switch (arguments.word(index)) {
-                case "MATCH" -> glob = new Glob(arguments.at(index + 1));
-                case "COUNT" -> count = arguments.integer(index + 1);
-                case "TYPE" ->
-                    strings = arguments.word(index + 1).toLowerCase(Locale.ROOT).equals("string");
-                default -> throw Errors.syntax();
-            }
-        }
-        if (count < 1) {
-            throw Errors.syntax();
-        }
-        return new Options(glob, (int) Math.min(count, ScanRequest.MAX_LIMIT), strings);
-    }
 
     private void find(long cursor) {
         String self = cluster.status().worker();

@@ -1,0 +1,114 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.core.redis.Arguments;
+import java.util.ArrayList;
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.api.Limits;
+import java.util.List;
+import java.util.Optional;
+import io.quorate.core.redis.Reply;
+import io.quorate.api.ScanRequest;
+import java.util.Arrays;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * KEYS, SCAN and DBSIZE inside a script or transaction, where they see the unit's own changes. They need a database that
+ * is in one partition. A gateway serves the direct calls, which have no {@link Budget}.
+ */
+public final class ListingCalls {
+    /** SCAN examines at least this many keys, because each page makes the unit run again. */
+    private static final int MIN_SCAN_KEYS = 1_000;
+
+    /** A cursor is these bytes and the next key, as a decimal number. It therefore needs no state. */
+    private static final Bytes CURSOR_PREFIX = Bytes.utf8("position");
+
+    private static final int MAX_CURSOR_DIGITS = 3 * Limits.MAX_KEY_BYTES;
+    private static final int COMPARISONS_PER_WORK = 32;
+
+    private ListingCalls() {}
+
+    public static List<CommandSpec<LeaderCommand>> all() {
+        return List.of(
+                CommandFamily.LISTING.keyless("SCAN", -2, "Iterates over keys with a cursor.", ListingCalls::scan),
+                CommandFamily.LISTING.keyless(
+                        "KEYS",
+                        2,
+                        "Returns the keys that match a pattern.",
+                        (arguments, keyspace) -> new Reply.Array(matching(new Glob(arguments.at(1)), keyspace))),
+                CommandFamily.LISTING.keyless(
+                        "DBSIZE",
+                        1,
+                        "Counts the keys of the database.",
+                        (_, keyspace) -> new Reply.Int(matching(new Glob(Bytes.utf8("*")), keyspace).size())));
+    }
+
+    /** Returns the prefix of the keys that one of these commands reveals. */
+    static Bytes prefix(Arguments arguments) throws CommandException {
+        return switch (arguments.word(0)) {
+            case "SCAN" -> ScanOptions.of(arguments).glob().prefix();
+            case "KEYS" -> new Glob(arguments.at(1)).prefix();
+            default -> Bytes.EMPTY;
+        };
+    }
+
+    private static List<Reply> matching(Glob glob, Keyspace keyspace) throws CommandException {
+        List<Reply> found = new ArrayList<>();
+        Optional<Bytes> from = Optional.of(Bytes.EMPTY);
+        while (from.isPresent()) {
+            from = addPage(found, glob, from.get(), ScanRequest.MAX_LIMIT, keyspace);
+        }
+        return found;
+    }
+
+    private static Reply scan(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Bytes from = position(arguments.at(1));
+        ScanOptions options = ScanOptions.of(arguments);
+        List<Reply> found = new ArrayList<>();
+        Optional<Bytes> next = options.includesStrings()
+                ? addPage(found, options.glob(), from, Math.max(MIN_SCAN_KEYS, options.count()), keyspace)
+                : Optional.empty();
+        return new Reply.Array(List.of(Reply.bulk(next.map(ListingCalls::cursor).orElse("0")), new Reply.Array(found)));
+    }
+
+    /** Adds the matching keys of a page; returns the start of the next page. */
+    private static Optional<Bytes> addPage(List<Reply> found, Glob glob, Bytes from, int limit, Keyspace keyspace)
+            throws CommandException {
+        if (keyspace.context().database() == 0) {
+            throw new CommandException("ERR a script cannot list the keys of database 0, which spans all partitions;"
+                    + " select a database from 1 to " + (Databases.COUNT - 1));
+        }
+        Keyspace.Page page = keyspace.page(glob.prefix(), from, limit);
+        for (Bytes key : page.keys()) {
+            long comparisons = (long) glob.pattern().length() * key.length();
+            if (keyspace.budget().charge(1 + comparisons / COMPARISONS_PER_WORK) && glob.matches(key)) {
+                found.add(new Reply.Bulk(key));
+            }
+        }
+        return page.next();
+    }
+
+    private static String cursor(Bytes key) {
+        byte[] bytes = Arrays.copyOf(CURSOR_PREFIX.toArray(), CURSOR_PREFIX.length() + key.length());
+        key.copyTo(bytes, CURSOR_PREFIX.length());
+        return new BigInteger(bytes).toString();
+    }
+
+    private static Bytes position(Bytes cursor) throws CommandException {
+        String text = new String(cursor.toArray(), StandardCharsets.ISO_8859_1);
+        if (text.equals("0")) {
+            return Bytes.EMPTY;
+        }
+        Bytes decoded = text.length() <= MAX_CURSOR_DIGITS && text.matches("\\d+")
+                ? Bytes.wrap(new BigInteger(text).toByteArray())
+                : Bytes.EMPTY;
+        if (!decoded.startsWith(CURSOR_PREFIX)) {
+            throw new CommandException("ERR invalid cursor");
+        }
+        return decoded.slice(CURSOR_PREFIX.length(), decoded.length());
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.core.redis.Arguments;
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Glob;
+import java.util.Locale;
+import io.quorate.api.ScanRequest;
+/**
+ * The options of SCAN.
+ *
+ * @param includesStrings whether the TYPE option matches strings
+ */
+public record ScanOptions(Glob glob, int count, boolean includesStrings) {
+    private static final int DEFAULT_COUNT = 10;
+
+    public static ScanOptions of(Arguments arguments) throws CommandException {
+        Glob glob = new Glob(Bytes.utf8("*"));
+        long count = DEFAULT_COUNT;
+        boolean strings = true;
+        for (int index = 2; index < arguments.count(); index += 2) {
+            if (index + 1 == arguments.count()) {
+                throw Errors.syntax();
+            }
+            switch (arguments.word(index)) {
+                case "MATCH" -> glob = new Glob(arguments.at(index + 1));
+                case "COUNT" -> count = arguments.integer(index + 1);
+                case "TYPE" ->
+                    strings = arguments.word(index + 1).toLowerCase(Locale.ROOT).equals("string");
+                default -> throw Errors.syntax();
+            }
+        }
+        if (count < 1) {
+            throw Errors.syntax();
+        }
+        return new ScanOptions(glob, (int) Math.min(count, ScanRequest.MAX_LIMIT), strings);
+    }
+}

@@ -1,0 +1,265 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.redis.Arguments;
+import java.util.ArrayList;
+import io.quorate.core.access.Authorizer;
+import io.quorate.core.redis.Budget;
+import io.quorate.api.Bytes;
+import io.quorate.core.access.Caller;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import java.util.stream.Collectors;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.access.Grant;
+import java.util.stream.IntStream;
+import io.quorate.core.redis.Keyspace;
+import java.util.List;
+import java.util.Map;
+import io.quorate.core.cluster.Now;
+import java.util.Optional;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.access.Security;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import io.quorate.core.redis.Unit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Flushing and listing Redis databases that share a partition. The gateway is w3, and w1 leads. */
+class DatabaseRunsTest {
+    private static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
+
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
+    private Permissions granted = Permissions.ALL;
+    private long requestId = 1_000;
+
+    @BeforeEach
+    void w1Leads() {
+        run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
+        RedisEnvironment environment = new RedisEnvironment() {
+            @Override
+            public Permissions permissions(String user) {
+                return granted;
+            }
+        };
+        cluster.all().forEach(worker -> worker.act(core -> {
+            core.level(FeatureLevel.CURRENT);
+            core.attach(environment);
+        }));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void everyReplicaAgreesWithAModelThroughFlushesAndEvictions(long seed) {
+        Random random = new Random(seed);
+        List<Integer> databases = List.of(0, 1, 10, 2);
+        List<String> names = List.of("a", "b", "{redis:1", "{redis:1~", "{redis:3}a", "~");
+        Map<Integer, Set<String>> model = new TreeMap<>();
+        for (int step = 0; step < 150; step++) {
+            int database = databases.get(random.nextInt(databases.size()));
+            Set<String> keys = model.computeIfAbsent(database, _ -> new TreeSet<>());
+            String key = names.get(random.nextInt(names.size()));
+            switch (random.nextInt(10)) {
+                case 0 -> {
+                    assertThat(call(database, "SET " + key + " 1", "FLUSHDB", "EXISTS " + key)).isEqualTo("OK OK 0");
+                    keys.clear();
+                }
+                case 1 -> run("checkpoint w" + (1 + random.nextInt(3)));
+                case 2 -> run("evict w1");
+                default -> {
+                    call(database, "SET " + key + " 1");
+                    keys.add(key);
+                }
+            }
+            assertThat(call(database, "EXISTS " + String.join(" ", names))).isEqualTo("" + keys.size());
+            if (database > 0) {
+                assertThat(call(database, "KEYS *")).isEqualTo("[" + String.join(" ", keys) + "]");
+            }
+        }
+        run("wait 1s", "settle", "checkpoint w2", "crash w2", "restart w2", "wait 1s", "settle");
+        model.forEach((database, keys) -> names.forEach(name -> {
+            Bytes stored = Databases.stored(database, Bytes.utf8(name));
+            assertThat(cluster.all()).allMatch(worker -> worker.held(stored).isEmpty() != keys.contains(name));
+        }));
+    }
+
+    @Test
+    void aFlushOfDatabaseZeroKeepsADatabaseWhoseFirstWriteIsUncommitted() {
+        call(0, "SET a 1");
+        call(1, "GET a", "DEL a");
+        run("hold w1 loads");
+        send(1, "SET a 1");
+        send(0, "FLUSHDB");
+        run("deliver", "release w1", "deliver", "settle");
+        assertThat(call(1, "GET a")).isEqualTo("1");
+        assertThat(call(0, "GET a")).isEqualTo("nil");
+    }
+
+    @Test
+    void aRetriedFlushDoesNotDeleteLaterWrites() {
+        call(1, "SET a 1");
+        send(1, "FLUSHDB");
+        run("deliver w3 w1", "put {redis:1}b=2 at w1", "sync w1", "deliver w1 w2", "sync w2", "crash w1");
+        run("fence w2 w3 term 2", "wait 700ms", "settle", "lead w2 term 2", "settle", "wait 100ms", "settle");
+        assertThat(replies()).isEqualTo("OK");
+        assertThat(call(1, "MGET a b")).isEqualTo("[nil 2]");
+        run("expect w2 entry 3 clear,renewsession");
+    }
+
+    @Test
+    void aFlushEndsOnlyTheWatchesThatItOverlaps() {
+        call(1, "SET a 1");
+        call(2, "SET a 1");
+        call(1, "FLUSHDB");
+        assertThat(endedWatches("1-3")).containsExactly("", "{redis:", "{redis:1}", "{redis:1}a");
+        call(0, "FLUSHDB");
+        assertThat(endedWatches("1-4")).containsExactly("", "a", "{redis:", "{redis:3}");
+    }
+
+    private List<String> endedWatches(String after) {
+        return Stream.of("", "a", "{redis:", "{redis:1}", "{redis:1}a", "{redis:2}", "{redis:3}")
+                .filter(prefix -> {
+                    run("watch at w1 " + (prefix.isEmpty() ? "" : "prefix " + prefix + " ") + "after " + after, "settle");
+                    assertThat(cluster.result("watch")).containsAnyOf("position-gone", "up-to");
+                    return cluster.result("watch").contains("position-gone");
+                })
+                .toList();
+    }
+
+    @Test
+    void theLeaderChecksTheGrants() {
+        call(1, "MSET a 1 jobs:1 1");
+        grant("write:{redis:1}jobs:");
+        assertThat(call(1, "KEYS jobs:*")).isEqualTo("[jobs:1]");
+        for (String line : List.of("KEYS *", "DBSIZE", "SCAN 0 MATCH j*", "FLUSHDB")) {
+            assertThat(call(1, line)).startsWith("NOPERM");
+        }
+        grant("write:");
+        assertThat(call(0, "FLUSHDB")).startsWith("NOPERM");
+        assertThat(call(1, "DBSIZE")).isEqualTo("2");
+    }
+
+    private void grant(String grant) {
+        Authorizer roles = new Authorizer();
+        roles.update(AccessRules.NONE
+                .withRole("role", List.of(Grant.parse(grant).orElseThrow()))
+                .withUser("ann", new AccessRules.User("", List.of("role")))
+                .with(Security.REQUIRED));
+        granted = roles.permissionsOf(Caller.delegated("ann", ""), 0);
+    }
+
+    @Test
+    void aListingIncludesWhatChangedWhileItsPageWasLoaded() {
+        call(1, "MSET a 1 b 1", "SET e 1 PX 50");
+        run("checkpoint w1", "evict w1", "hold w1 loads");
+        send(1, "KEYS *");
+        run("settle", "delete {redis:1}a at w1", "put {redis:1}c=1 at w1", "put {redis:2}c=1 at w1", "settle");
+        run("wait 60ms", "put {redis:1}d=1 at w1", "release w1", "deliver");
+        assertThat(replies()).as("the uncommitted write is not revealed").doesNotContain("[");
+        run("settle");
+        assertThat(replies()).isEqualTo("[b c d]");
+    }
+
+    @Test
+    void aScanContinuesFromItsCursorWhileKeysAreDeleted() {
+        List<String> keys = IntStream.range(0, 2_500).mapToObj(i -> "k%04d".formatted(i)).toList();
+        call(1, "MSET " + String.join(" 1 ", keys) + " 1");
+        List<String> found = new ArrayList<>();
+        String cursor = "0";
+        int calls = 0;
+        do {
+            List<String> words = List.of(call(1, "SCAN " + cursor + " MATCH k*").replaceAll("[\\[\\]]", "").split(" ", -1));
+            cursor = words.getFirst();
+            found.addAll(words.subList(1, words.size()));
+            call(1, "DEL " + words.get(1));
+            calls++;
+        } while (!cursor.equals("0"));
+        assertThat(found).isEqualTo(keys);
+        assertThat(calls).isEqualTo(3);
+        assertThat(call(1, "SCAN 17")).isEqualTo("ERR invalid cursor");
+        assertThat(call(0, "SCAN 0")).startsWith("ERR a script cannot list the keys of database 0");
+    }
+
+    @Test
+    void aUnitThatListsTooMuchChangesNothing() {
+        for (String stem : List.of("a", "b")) {
+            call(1, IntStream.range(0, Budget.MAX_KEYS / 2).mapToObj(i -> " " + stem + i + " 1").collect(Collectors.joining("", "MSET", "")));
+        }
+        assertThat(call(1, "DBSIZE")).isEqualTo("" + Budget.MAX_KEYS);
+        assertThat(call(1, "SET c 1;DBSIZE")).endsWith("at most 16384 keys; nothing was changed");
+        assertThat(call(1, "SET c 1" + ";KEYS c".repeat(Keyspace.MAX_PAGES + 1))).endsWith("pages of keys; nothing was changed");
+        assertThat(call(1, "GET c")).isEqualTo("nil");
+    }
+
+    private void run(String... lines) {
+        Stream.of(lines).forEach(script::run);
+    }
+
+    /** A line with semicolons is a transaction. */
+    private static Unit unit(String line) {
+        List<Arguments> commands = Stream.of(line.split(";", -1))
+                .map(command -> new Arguments(Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
+                .toList();
+        return new Unit(commands, commands.size() > 1, Map.of());
+    }
+
+    private void send(int database, String... lines) {
+        List<Unit> units = Stream.of(lines).map(DatabaseRunsTest::unit).toList();
+        var request = new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
+        Now now = cluster.now();
+        cluster.worker("w3")
+                .act(core -> core.request(++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+    }
+
+    /** Like a gateway, sends the units again that the leader has not reached. */
+    private String call(int database, String... lines) {
+        List<Reply> replies = new ArrayList<>();
+        while (replies.size() < lines.length) {
+            ClientReply before = requestId == 1_000 ? null : cluster.response("");
+            send(database, List.of(lines).subList(replies.size(), lines.length).toArray(String[]::new));
+            run("settle");
+            for (int waits = 0; waits < 20 && cluster.response("") == before; waits++) {
+                run("wait 10ms", "settle");
+            }
+            assertThat(cluster.response("")).isNotSameAs(before);
+            replies.addAll(done().replies());
+        }
+        return text(replies);
+    }
+
+    private RunOutcome.Done done() {
+        return (RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome();
+    }
+
+    private String replies() {
+        return text(done().replies());
+    }
+
+    private static String text(List<Reply> replies) {
+        return replies.stream()
+                .map(reply -> switch (reply) {
+                    case Reply.Simple(String text) -> text;
+                    case Reply.Failure(String text) -> text;
+                    case Reply.Int(long number) -> Long.toString(number);
+                    case Reply.Bulk(Bytes bytes) -> bytes.toString();
+                    case Reply.Array(List<Reply> items) -> "[" + text(items) + "]";
+                    default -> "nil";
+                })
+                .collect(Collectors.joining(" "));
+    }
+}
