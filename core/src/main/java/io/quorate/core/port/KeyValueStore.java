@@ -28,11 +28,6 @@ public interface KeyValueStore extends AutoCloseable {
      */
     void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes);
 
-    /** Writes changes after clearing all keys or none. */
-    default void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
-        write(meta, clears ? KeyRanges.ALL : KeyRanges.NONE, changes);
-    }
-
     /** Writes changes without clearing. */
     default void write(ReplicaMeta meta, List<StoredChange> changes) {
         write(meta, KeyRanges.NONE, changes);

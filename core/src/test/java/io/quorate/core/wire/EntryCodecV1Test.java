@@ -1,5 +1,6 @@
 package io.quorate.core.wire;
 
+import io.quorate.core.log.KeyRanges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,17 @@ class EntryCodecV1Test {
         assertThatThrownBy(() -> LogRecordCodecV1.encode(new LogRecord.EntryWritten(0, entry)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1-1");
+    }
+
+    @Test
+    void clearedRangesThatDoNotAscendAreMalformed() {
+        ByteWriter writer = new ByteWriter();
+        KeyRanges range = new KeyRanges(List.of(Bytes.utf8("a"), Bytes.utf8("b")));
+        EntryCodecV1.write(writer, entry(List.of(new Change.Clear(range))));
+        byte[] encoded = writer.toBytes().toArray();
+        encoded[encoded.length - 1] = 'a';
+        assertThatThrownBy(() -> EntryCodecV1.read(new ByteReader(Bytes.wrap(encoded))))
+                .isInstanceOf(MalformedException.class);
     }
 
     @Test

@@ -26,11 +26,6 @@ public final class FrozenTable {
         return layer.cleared();
     }
 
-    /** Whether {@link #cleared} has all keys. */
-    public boolean clears() {
-        return cleared().equals(KeyRanges.ALL);
-    }
-
     /** The changes, sorted by space and key, each key once. */
     public List<StoredChange> sorted() {
         List<StoredChange> changes = new ArrayList<>();
