@@ -1,12 +1,10 @@
 package io.quorate.core.redis;
 
-import io.quorate.api.Limits;
-import java.util.Set;
-import java.util.TreeSet;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -18,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

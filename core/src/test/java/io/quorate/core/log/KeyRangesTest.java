@@ -1,16 +1,18 @@
 package io.quorate.core.log;
 
-import java.util.Random;
-import io.quorate.api.Bytes;
-import java.util.List;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares {@link KeyRanges} with plain sets of short keys. */
 final class KeyRangesTest {
-    private static final List<Bytes> KEYS = Stream.of("", "a", "aa", "ab", "b", "ba", "bb", "c").map(Bytes::utf8).toList();
+    private static final List<Bytes> KEYS = Stream.of("", "a", "aa", "ab", "b", "ba", "bb", "c")
+            .map(Bytes::utf8)
+            .toList();
 
     private final Random random = new Random(1);
 

@@ -1,6 +1,5 @@
 package io.quorate.core.wire;
 
-import io.quorate.core.log.KeyRanges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;

@@ -1,39 +1,38 @@
 package io.quorate.core.worker;
 
-import io.quorate.core.access.AccessRules;
-import io.quorate.core.redis.Arguments;
-import java.util.ArrayList;
-import io.quorate.core.access.Authorizer;
-import io.quorate.core.redis.Budget;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.api.Bytes;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
+import io.quorate.core.access.Grant;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.access.Security;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import java.util.stream.Collectors;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.access.Grant;
-import java.util.stream.IntStream;
 import io.quorate.core.redis.Keyspace;
-import java.util.List;
-import java.util.Map;
-import io.quorate.core.cluster.Now;
-import java.util.Optional;
-import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
-import io.quorate.core.access.Security;
+import io.quorate.core.redis.Unit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.quorate.core.redis.Unit;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.Random;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Flushing and listing Redis databases that share a partition. The gateway is w3, and w1 leads. */
 class DatabaseRunsTest {
     private static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
+    private static final ClientReply PENDING = new ClientReply.Ran(new RunOutcome.ScriptMissing());
 
     private final ScenarioCluster cluster = new ScenarioCluster();
     private final ScenarioScript script = new ScenarioScript(cluster);
@@ -57,10 +57,11 @@ class DatabaseRunsTest {
                 return granted;
             }
         };
-        cluster.all().forEach(worker -> worker.act(core -> {
-            core.level(FeatureLevel.CURRENT);
-            core.attach(environment);
-        }));
+        cluster.all()
+                .forEach(worker -> worker.act(core -> {
+                    core.level(FeatureLevel.CURRENT);
+                    core.attach(environment);
+                }));
     }
 
     @ParameterizedTest
@@ -76,7 +77,8 @@ class DatabaseRunsTest {
             String key = names.get(random.nextInt(names.size()));
             switch (random.nextInt(10)) {
                 case 0 -> {
-                    assertThat(call(database, "SET " + key + " 1", "FLUSHDB", "EXISTS " + key)).isEqualTo("OK OK 0");
+                    assertThat(call(database, "SET " + key + " 1", "FLUSHDB", "EXISTS " + key))
+                            .isEqualTo("OK OK 0");
                     keys.clear();
                 }
                 case 1 -> run("checkpoint w" + (1 + random.nextInt(3)));
@@ -134,7 +136,9 @@ class DatabaseRunsTest {
     private List<String> endedWatches(String after) {
         return Stream.of("", "a", "{redis:", "{redis:1}", "{redis:1}a", "{redis:2}", "{redis:3}")
                 .filter(prefix -> {
-                    run("watch at w1 " + (prefix.isEmpty() ? "" : "prefix " + prefix + " ") + "after " + after, "settle");
+                    run(
+                            "watch at w1 " + (prefix.isEmpty() ? "" : "prefix " + prefix + " ") + "after " + after,
+                            "settle");
                     assertThat(cluster.result("watch")).containsAnyOf("position-gone", "up-to");
                     return cluster.result("watch").contains("position-gone");
                 })
@@ -170,20 +174,23 @@ class DatabaseRunsTest {
         send(1, "KEYS *");
         run("settle", "delete {redis:1}a at w1", "put {redis:1}c=1 at w1", "put {redis:2}c=1 at w1", "settle");
         run("wait 60ms", "put {redis:1}d=1 at w1", "release w1", "deliver");
-        assertThat(replies()).as("the uncommitted write is not revealed").doesNotContain("[");
+        assertThat(isPending()).as("waits for the uncommitted write").isTrue();
         run("settle");
         assertThat(replies()).isEqualTo("[b c d]");
     }
 
     @Test
     void aScanContinuesFromItsCursorWhileKeysAreDeleted() {
-        List<String> keys = IntStream.range(0, 2_500).mapToObj(i -> "k%04d".formatted(i)).toList();
+        List<String> keys =
+                IntStream.range(0, 2_500).mapToObj(i -> "k%04d".formatted(i)).toList();
         call(1, "MSET " + String.join(" 1 ", keys) + " 1");
         List<String> found = new ArrayList<>();
         String cursor = "0";
         int calls = 0;
         do {
-            List<String> words = List.of(call(1, "SCAN " + cursor + " MATCH k*").replaceAll("[\\[\\]]", "").split(" ", -1));
+            List<String> words = List.of(call(1, "SCAN " + cursor + " MATCH k*")
+                    .replaceAll("[\\[\\]]", "")
+                    .split(" ", -1));
             cursor = words.getFirst();
             found.addAll(words.subList(1, words.size()));
             call(1, "DEL " + words.get(1));
@@ -198,11 +205,16 @@ class DatabaseRunsTest {
     @Test
     void aUnitThatListsTooMuchChangesNothing() {
         for (String stem : List.of("a", "b")) {
-            call(1, IntStream.range(0, Budget.MAX_KEYS / 2).mapToObj(i -> " " + stem + i + " 1").collect(Collectors.joining("", "MSET", "")));
+            call(
+                    1,
+                    IntStream.range(0, Budget.MAX_KEYS / 2)
+                            .mapToObj(i -> " " + stem + i + " 1")
+                            .collect(Collectors.joining("", "MSET", "")));
         }
         assertThat(call(1, "DBSIZE")).isEqualTo("" + Budget.MAX_KEYS);
         assertThat(call(1, "SET c 1;DBSIZE")).endsWith("at most 16384 keys; nothing was changed");
-        assertThat(call(1, "SET c 1" + ";KEYS c".repeat(Keyspace.MAX_PAGES + 1))).endsWith("pages of keys; nothing was changed");
+        assertThat(call(1, "SET c 1" + ";KEYS c".repeat(Keyspace.MAX_PAGES + 1)))
+                .endsWith("pages of keys; nothing was changed");
         assertThat(call(1, "GET c")).isEqualTo("nil");
     }
 
@@ -213,33 +225,40 @@ class DatabaseRunsTest {
     /** A line with semicolons is a transaction. */
     private static Unit unit(String line) {
         List<Arguments> commands = Stream.of(line.split(";", -1))
-                .map(command -> new Arguments(Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
+                .map(command -> new Arguments(
+                        Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
                 .toList();
         return new Unit(commands, commands.size() > 1, Map.of());
     }
 
     private void send(int database, String... lines) {
         List<Unit> units = Stream.of(lines).map(DatabaseRunsTest::unit).toList();
-        var request = new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
+        var request =
+                new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
+        cluster.answered(0, PENDING);
         Now now = cluster.now();
         cluster.worker("w3")
-                .act(core -> core.request(++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+                .act(core -> core.request(
+                        ++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
     }
 
     /** Like a gateway, sends the units again that the leader has not reached. */
     private String call(int database, String... lines) {
         List<Reply> replies = new ArrayList<>();
         while (replies.size() < lines.length) {
-            ClientReply before = requestId == 1_000 ? null : cluster.response("");
             send(database, List.of(lines).subList(replies.size(), lines.length).toArray(String[]::new));
             run("settle");
-            for (int waits = 0; waits < 20 && cluster.response("") == before; waits++) {
+            for (int waits = 0; waits < 20 && isPending(); waits++) {
                 run("wait 10ms", "settle");
             }
-            assertThat(cluster.response("")).isNotSameAs(before);
             replies.addAll(done().replies());
         }
         return text(replies);
+    }
+
+    /** The cluster stores the response to a request ID that it did not issue under the empty name. */
+    private boolean isPending() {
+        return cluster.response("").equals(PENDING);
     }
 
     private RunOutcome.Done done() {

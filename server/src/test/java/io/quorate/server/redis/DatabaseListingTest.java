@@ -1,35 +1,32 @@
 package io.quorate.server.redis;
 
-import java.util.Random;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Limits;
+import io.quorate.api.Problem;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.port.AccessService;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
-import io.quorate.server.redis.command.ClientRegistry;
-import java.util.function.Consumer;
 import io.quorate.core.access.Credentials;
-import java.util.Deque;
-import io.quorate.core.redis.Errors;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.access.Grant;
-import java.util.stream.IntStream;
-import io.quorate.api.Limits;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.access.Security;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.server.redis.command.ClientRegistry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import io.quorate.core.access.Permissions;
-import io.quorate.api.Problem;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.access.Security;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,7 +48,11 @@ class DatabaseListingTest {
     /** The bulk strings of a reply. */
     private static List<String> strings(String reply) {
         assertThat(reply).doesNotStartWith("-");
-        return Pattern.compile("\\$\\d+ (\\S+)").matcher(reply).results().map(found -> found.group(1)).toList();
+        return Pattern.compile("\\$\\d+ (\\S+)")
+                .matcher(reply)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private List<String> scanAll(int database, String options) {
@@ -102,12 +103,16 @@ class DatabaseListingTest {
             assertThat(strings(in(database, "KEYS *"))).containsExactlyElementsOf(keys);
             assertThat(scanAll(database, "COUNT 3")).containsExactlyInAnyOrderElementsOf(keys);
             assertThat(scanAll(database, "MATCH " + stem + "*"))
-                    .containsExactlyInAnyOrderElementsOf(keys.stream().filter(each -> each.startsWith(stem)).toList());
-            assertThat(strings(in(database, "RANDOMKEY"))).hasSize(Math.min(1, keys.size())).isSubsetOf(keys);
+                    .containsExactlyInAnyOrderElementsOf(
+                            keys.stream().filter(each -> each.startsWith(stem)).toList());
+            assertThat(strings(in(database, "RANDOMKEY")))
+                    .hasSize(Math.min(1, keys.size()))
+                    .isSubsetOf(keys);
             assertThat(info())
                     .containsExactlyElementsOf(model.entrySet().stream()
                             .filter(each -> !each.getValue().isEmpty())
-                            .map(each -> "db" + each.getKey() + ":keys=" + each.getValue().size() + ",expires=0")
+                            .map(each -> "db" + each.getKey() + ":keys="
+                                    + each.getValue().size() + ",expires=0")
                             .toList());
         }
     }

@@ -1,10 +1,5 @@
 package io.quorate.server.redis;
 
-import io.quorate.core.wire.ByteWriter;
-import io.quorate.core.log.ClockOffset;
-import io.quorate.core.replica.table.KeyTable;
-import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
@@ -19,7 +14,6 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
@@ -29,8 +23,10 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Publication;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
@@ -47,6 +43,9 @@ import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.Interpreter;
+import io.quorate.core.replica.table.KeyTable;
+import io.quorate.core.replica.table.ScannedPage;
+import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.ItemResultsV1;
 import io.quorate.core.wire.RunCodecV1;
 import java.util.ArrayDeque;
@@ -267,7 +266,9 @@ final class FakeKeyspace implements WorkerService {
             replies.add(new Interpreter(keyspace, scope).run(unit));
             if (!keyspace.budget().isExceeded()) {
                 index += keyspace.cleared().isEmpty() ? 0 : 1;
-                records.keySet().removeIf(key -> keyspace.cleared().contains(key) && partitioning.of(key) == request.partition());
+                records.keySet()
+                        .removeIf(
+                                key -> keyspace.cleared().contains(key) && partitioning.of(key) == request.partition());
                 for (Keyspace.Cell cell : keyspace.cells()) {
                     if (cell.isChanged()) {
                         index++;
@@ -286,7 +287,8 @@ final class FakeKeyspace implements WorkerService {
         List<Bytes> keys = records.tailMap(from).keySet().stream()
                 .filter(key -> key.startsWith(prefix) && current(key).isPresent())
                 .toList();
-        return new Keyspace.Page(keys.stream().limit(limit).toList(), keys.stream().skip(limit).findFirst());
+        return new Keyspace.Page(
+                keys.stream().limit(limit).toList(), keys.stream().skip(limit).findFirst());
     }
 
     @Override
@@ -302,11 +304,13 @@ final class FakeKeyspace implements WorkerService {
         }
         ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter())
                 .range(request.prefix())
-                .page(request, (from, limit) -> records.tailMap(from, true).entrySet().stream()
-                        .filter(each -> partitioning.of(each.getKey()) == request.partition())
-                        .limit(limit)
-                        .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
-                        .toList());
+                .page(
+                        request,
+                        (from, limit) -> records.tailMap(from, true).entrySet().stream()
+                                .filter(each -> partitioning.of(each.getKey()) == request.partition())
+                                .limit(limit)
+                                .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
+                                .toList());
         scanned += page.count();
         ReadOutcome.Served served =
                 new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));

@@ -1,11 +1,11 @@
 package io.quorate.server.redis;
 
-import io.quorate.core.cluster.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.FlushCommand;

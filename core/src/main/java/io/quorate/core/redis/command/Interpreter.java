@@ -114,7 +114,8 @@ public final class Interpreter {
         try {
             if (!spec.isAllowed(command, database, scope.permissions())
                     || (spec.family() == CommandFamily.LISTING
-                            && !scope.permissions().canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
+                            && !scope.permissions()
+                                    .canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
                 keyspace.context().environment().denied(scope.user(), spec.name());
                 throw Errors.notAllowed(spec.name());
             }

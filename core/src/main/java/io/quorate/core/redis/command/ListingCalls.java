@@ -1,20 +1,20 @@
 package io.quorate.core.redis.command;
 
-import io.quorate.core.redis.Arguments;
-import java.util.ArrayList;
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.api.ScanRequest;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Keyspace;
-import io.quorate.api.Limits;
-import java.util.List;
-import java.util.Optional;
 import io.quorate.core.redis.Reply;
-import io.quorate.api.ScanRequest;
-import java.util.Arrays;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * KEYS, SCAN and DBSIZE inside a script or transaction, where they see the unit's own changes. They need a database that
@@ -44,7 +44,8 @@ public final class ListingCalls {
                         "DBSIZE",
                         1,
                         "Counts the keys of the database.",
-                        (_, keyspace) -> new Reply.Int(matching(new Glob(Bytes.utf8("*")), keyspace).size())));
+                        (_, keyspace) -> new Reply.Int(
+                                matching(new Glob(Bytes.utf8("*")), keyspace).size())));
     }
 
     /** Returns the prefix of the keys that one of these commands reveals. */

@@ -1,12 +1,13 @@
 package io.quorate.core.redis.command;
 
-import io.quorate.core.redis.Arguments;
 import io.quorate.api.Bytes;
+import io.quorate.api.ScanRequest;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import java.util.Locale;
-import io.quorate.api.ScanRequest;
+
 /**
  * The options of SCAN.
  *

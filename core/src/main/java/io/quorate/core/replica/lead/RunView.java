@@ -1,13 +1,12 @@
 package io.quorate.core.replica.lead;
 
-import io.quorate.core.redis.Keyspace;
-import io.quorate.api.ScanDetail;
-import io.quorate.api.ScanRequest;
-import org.jspecify.annotations.Nullable;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -18,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partition as one Redis request reads it: the uncommitted tail, then the memtables, then the store.
@@ -145,10 +145,14 @@ final class RunView {
             missedPage = null;
             loading++;
             long applied = replica.table().applied().index();
-            replica.storeReads().scan(request, page -> {
-                pages.put(request, new ScannedKeys(request, page, applied));
-                loadEnded(onLoaded, onFailed);
-            }, failed);
+            replica.storeReads()
+                    .scan(
+                            request,
+                            page -> {
+                                pages.put(request, new ScannedKeys(request, page, applied));
+                                loadEnded(onLoaded, onFailed);
+                            },
+                            failed);
         }
         Iterator<StoreKey> each = misses.iterator();
         while (each.hasNext() && loading < Runs.MAX_LOADS) {
@@ -163,7 +167,8 @@ final class RunView {
                                 stored.put(at, record);
                                 loadedBytes += record.map(Record::bytes).orElse(0L);
                                 loadEnded(onLoaded, onFailed);
-                            }, failed);
+                            },
+                            failed);
         }
     }
 

@@ -107,8 +107,9 @@ final class Runs {
 
     void run(Origin origin, RunRequest request, long deadlineNanos) {
         int waiting = lease.waiting() + uncommitted.size() + held.size() + context.scripts.waiting();
-        int reading = replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
-if (waiting + reading >= context.settings.maxWaiting()) {
+        int reading =
+                replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
+        if (waiting + reading >= context.settings.maxWaiting()) {
             reject(origin, Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition);
             return;
         }

@@ -1,19 +1,18 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.replica.state.ReplicaLog;
+import io.quorate.core.replica.table.ScannedPage;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import io.quorate.core.replica.state.ReplicaLog;
-import io.quorate.api.ScanRequest;
-import io.quorate.core.replica.table.ScannedPage;
-import java.util.TreeMap;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
-import io.quorate.api.Record;
 
 /** A page of the applied state that the log brings up to date, so that a script can list keys atomically. */
 final class ScannedKeys {

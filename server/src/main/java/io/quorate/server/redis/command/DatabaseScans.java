@@ -1,21 +1,22 @@
 package io.quorate.server.redis.command;
 
-import java.util.SortedSet;
 import io.quorate.api.Bytes;
-import io.quorate.server.redis.execution.Cluster;
-import java.util.function.Consumer;
-import io.quorate.core.redis.Databases;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
-import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
-import io.quorate.core.scan.PartitionScans;
-import io.quorate.core.access.Permissions;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.scan.PartitionScans;
+import io.quorate.server.redis.execution.Cluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+
 /**
  * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
  * database other than 0 appears as a cluster with one partition.
@@ -84,7 +85,8 @@ final class DatabaseScans {
         if (database > 0) {
             cluster.scan(
                     stored(request),
-                    outcome -> callback.accept(outcome instanceof ScanOutcome.Page page ? withoutPrefix(page) : outcome));
+                    outcome ->
+                            callback.accept(outcome instanceof ScanOutcome.Page page ? withoutPrefix(page) : outcome));
             return;
         }
         int other = Databases.of(request.start());
@@ -102,9 +104,11 @@ final class DatabaseScans {
             if (!(outcome instanceof ScanOutcome.Page page)) {
                 callback.accept(outcome);
             } else if (page.records().stream()
-                    .anyMatch(first -> Databases.isMarker(first.key(), first.record().value()))) {
+                    .anyMatch(first ->
+                            Databases.isMarker(first.key(), first.record().value()))) {
                 skipped.add(other);
-                Optional<Bytes> next = Optional.of(Databases.end(other)).filter(end -> end.startsWith(request.prefix()));
+                Optional<Bytes> next =
+                        Optional.of(Databases.end(other)).filter(end -> end.startsWith(request.prefix()));
                 callback.accept(new ScanOutcome.Page(List.of(), 0, next, page.served()));
             } else {
                 cluster.scan(request, callback);

@@ -1,27 +1,27 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.access.Caller;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.command.Interpreter;
-import java.util.List;
-import java.util.OptionalInt;
-import io.quorate.api.Problem;
-import io.quorate.api.Revision;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.access.Caller;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.command.Interpreter;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -53,7 +53,8 @@ public final class FlushCommand {
     private Optional<Reply.Failure> failure = Optional.empty();
     private boolean ended;
 
-    private FlushCommand(Cluster cluster, AckTracker ackTracker, Caller caller, OptionalInt database, Consumer<Reply> callback) {
+    private FlushCommand(
+            Cluster cluster, AckTracker ackTracker, Caller caller, OptionalInt database, Consumer<Reply> callback) {
         this.cluster = cluster;
         this.partitioning = cluster.partitioning().orElseThrow();
         this.partitions = database.orElse(0) > 0 ? 1 : cluster.map().partitions();
@@ -90,7 +91,7 @@ public final class FlushCommand {
         while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started.cardinality() < partitions) {
             inFlight++;
             Bytes key = keyOfNext();
- database.ifPresentOrElse(selected -> clearDatabase(selected, key), () -> clear(key));
+            database.ifPresentOrElse(selected -> clearDatabase(selected, key), () -> clear(key));
         }
         if (inFlight == 0 && !ended) {
             ended = true;
@@ -150,7 +151,12 @@ public final class FlushCommand {
 
     private Outcome.Applied applied(int acks) {
         return new Outcome.Applied(
-                Revision.NONE, false, acks, cluster.map().replicas(), cluster.map().writeQuorum(), Optional.empty());
+                Revision.NONE,
+                false,
+                acks,
+                cluster.map().replicas(),
+                cluster.map().writeQuorum(),
+                Optional.empty());
     }
 
     private void failed(Reply.Failure why) {

@@ -1,27 +1,27 @@
 package io.quorate.server.redis.command;
 
-import java.util.ArrayList;
-import io.quorate.server.redis.execution.Cluster;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import io.quorate.core.redis.Databases;
-import java.util.stream.IntStream;
-import io.quorate.core.access.Permissions;
 import io.quorate.api.Bytes;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
+import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** INFO: worker and cluster statistics, using Redis's section and field names. */
 final class InfoCommand {
@@ -48,7 +48,8 @@ final class InfoCommand {
             InfoCommand info = new InfoCommand(wanted);
             info.process(client, cluster.status());
             info.cluster(cluster.map(), cluster.status());
-            info.countKeys(client, counts -> callback.accept(info.keyspace(counts)), () -> callback.accept(info.reply()));
+            info.countKeys(
+                    client, counts -> callback.accept(info.keyspace(counts)), () -> callback.accept(info.reply()));
         });
     }
 
@@ -193,7 +194,8 @@ final class InfoCommand {
                 "Keyspace",
                 counts.orElse(List.of()).stream()
                         .filter(count -> count.keys() > 0)
-                        .map(count -> "db" + count.database() + ":keys=" + count.keys() + ",expires=" + count.expiring() + ",avg_ttl=0\n")
+                        .map(count -> "db" + count.database() + ":keys=" + count.keys() + ",expires=" + count.expiring()
+                                + ",avg_ttl=0\n")
                         .collect(Collectors.joining()));
         return reply();
     }

@@ -1,8 +1,8 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.access.Permissions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanDetail;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.scan.CountScan;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.ArrayList;
@@ -66,7 +66,8 @@ public final class KeyCount {
                 return;
             }
             counted.add(new Count(database, scan.count(), scan.expiring()));
-            List<Integer> others = database == 0 ? List.copyOf(scans.skipped()) : databases.subList(1, databases.size());
+            List<Integer> others =
+                    database == 0 ? List.copyOf(scans.skipped()) : databases.subList(1, databases.size());
             countEach(cluster, others, counted, callback);
         });
     }

@@ -1,12 +1,9 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.redis.command.LeaderCommand;
-import io.quorate.core.redis.command.ListingCalls;
 import static io.quorate.core.redis.command.CommandFamily.LISTING;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
-import io.quorate.api.Limits;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -16,9 +13,10 @@ import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.CommandFamily;
 import io.quorate.core.redis.command.CommandSpec;
+import io.quorate.core.redis.command.LeaderCommand;
+import io.quorate.core.redis.command.ListingCalls;
 import io.quorate.core.scan.CountScan;
 import io.quorate.core.scan.MergedScan;
-import io.quorate.server.redis.execution.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,10 +50,14 @@ final class ListingCommands {
 
     /** Inside a transaction, the leader runs the command if the database is in one partition. */
     private static CommandSpec<Preparation> alsoAtLeader(String name, Preparation direct) {
-        CommandSpec<LeaderCommand> spec = ListingCalls.all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-        return spec.withHandler((arguments, client) -> client.database() > 0 && client.transaction().isPresent()
-                ? new Prepared.Keyed(spec, arguments, Optional.empty())
-                : direct.of(arguments, client));
+        CommandSpec<LeaderCommand> spec = ListingCalls.all().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return spec.withHandler((arguments, client) ->
+                client.database() > 0 && client.transaction().isPresent()
+                        ? new Prepared.Keyed(spec, arguments, Optional.empty())
+                        : direct.of(arguments, client));
     }
 
     private static CommandSpec<Preparation> flush(String name, String summary) {
@@ -79,7 +81,7 @@ final class ListingCommands {
 
     private static Prepared keys(Arguments arguments, ClientState client) {
         Glob glob = new Glob(arguments.at(1));
-DatabaseScans scans = DatabaseScans.of(client);
+        DatabaseScans scans = DatabaseScans.of(client);
         return listing(
                 client, (cluster, ackTracker, callback) -> new KeysScan(scans, glob, callback).page(Bytes.EMPTY));
     }
@@ -117,8 +119,8 @@ DatabaseScans scans = DatabaseScans.of(client);
                 callback.accept(new Reply.Array(List.of()));
                 return;
             }
-            MergedScan scan = new MergedScan(
-                    scans.partitions(), glob.prefix(), from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
+            MergedScan scan =
+                    new MergedScan(scans.partitions(), glob.prefix(), from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
             scans.scan(scan, () -> add(scan));
         }
 
@@ -159,7 +161,8 @@ DatabaseScans scans = DatabaseScans.of(client);
 
         static void find(DatabaseScans scans, Consumer<Reply> callback) {
             RandomKey search = new RandomKey(scans, callback);
-            search.scanPartition(ThreadLocalRandom.current().nextInt(search.partitions), Bytes.EMPTY, search.partitions);
+            search.scanPartition(
+                    ThreadLocalRandom.current().nextInt(search.partitions), Bytes.EMPTY, search.partitions);
         }
 
         private void scanPartition(int partition, Bytes from, int left) {
@@ -167,19 +170,19 @@ DatabaseScans scans = DatabaseScans.of(client);
                 callback.accept(Reply.NULL);
                 return;
             }
-            ScanRequest some = new ScanRequest(
-                    partition, Bytes.EMPTY, from, SAMPLE_SIZE, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+            ScanRequest some =
+                    new ScanRequest(partition, Bytes.EMPTY, from, SAMPLE_SIZE, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
             scans.scan(some, outcome -> {
                 switch (outcome) {
                     case ScanOutcome.NotServed failure -> callback.accept(Errors.of(failure));
                     case ScanOutcome.Page page -> {
                         if (!page.records().isEmpty()) {
-    callback.accept(new Reply.Bulk(anyOf(page.records())));
-} else if (page.next().isPresent()) {
-    scanPartition(partition, page.next().get(), left);
-} else {
-    scanPartition((partition + 1) % partitions, Bytes.EMPTY, left - 1);
-}
+                            callback.accept(new Reply.Bulk(anyOf(page.records())));
+                        } else if (page.next().isPresent()) {
+                            scanPartition(partition, page.next().get(), left);
+                        } else {
+                            scanPartition((partition + 1) % partitions, Bytes.EMPTY, left - 1);
+                        }
                     }
                 }
             });

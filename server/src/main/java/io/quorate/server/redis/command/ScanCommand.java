@@ -1,24 +1,21 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.redis.command.ScanOptions;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
-import io.quorate.api.Limits;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
-import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.ScanOptions;
 import io.quorate.server.redis.execution.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -37,7 +34,6 @@ final class ScanCommand {
                     + " minutes, and none over a restart):"
                     + " begin again with 0");
 
-
     private final Cluster cluster;
     private final DatabaseScans scans;
     private final ScanPositions positions;
@@ -47,8 +43,13 @@ final class ScanCommand {
     private int left;
     private int partitionsLeft = MAX_PARTITIONS;
 
-    private ScanCommand(Cluster cluster, DatabaseScans scans, ScanPositions positions, ScanOptions options, Consumer<Reply> callback) {
-this.scans = scans;
+    private ScanCommand(
+            Cluster cluster,
+            DatabaseScans scans,
+            ScanPositions positions,
+            ScanOptions options,
+            Consumer<Reply> callback) {
+        this.scans = scans;
         this.cluster = cluster;
         this.positions = positions;
         this.options = options;
@@ -60,7 +61,8 @@ this.scans = scans;
         long cursor = cursor(arguments.at(1));
         ScanOptions options = ScanOptions.of(arguments);
         DatabaseScans scans = DatabaseScans.of(client);
-boolean none = !options.includesStrings() || !scans.isPossible(options.glob().prefix());
+        boolean none =
+                !options.includesStrings() || !scans.isPossible(options.glob().prefix());
         return none
                 ? Prepared.known(reply(0, List.of()))
                 : new Prepared.Exclusive((cluster, ackTracker, callback) ->
@@ -74,7 +76,6 @@ boolean none = !options.includesStrings() || !scans.isPossible(options.glob().pr
         }
         return Long.parseLong(text);
     }
-
 
     private void find(long cursor) {
         String self = cluster.status().worker();
@@ -163,8 +164,8 @@ boolean none = !options.includesStrings() || !scans.isPossible(options.glob().pr
         if (inPartition.isPresent()) {
             return inPartition.map(from -> new ScanPositions.Position(partition, from));
         }
-        boolean last = partition + 1 >= scans.partitions() || scans.partitionOf(options.glob().prefix())
-                        .isPresent();
+        boolean last = partition + 1 >= scans.partitions()
+                || scans.partitionOf(options.glob().prefix()).isPresent();
         return last ? Optional.empty() : Optional.of(new ScanPositions.Position(partition + 1, Bytes.EMPTY));
     }
 
