@@ -1,0 +1,43 @@
+package io.quorate.lua;
+
+/** A function that a script has defined, with the variables that it has captured. */
+final class Closure {
+
+    /** A captured variable. It refers to a register until the variable's block ends. */
+    static final class Upvalue {
+        private Object[] values;
+        private int index;
+
+        Upvalue(Object[] values, int index) {
+            this.values = values;
+            this.index = index;
+        }
+
+        Object get() {
+            return values[index];
+        }
+
+        void set(Object value) {
+            values[index] = value;
+        }
+
+        void close() {
+            values = new Object[] {get()};
+            index = 0;
+        }
+    }
+
+    final Bytecode bytecode;
+    final Upvalue[] upvalues;
+    private final int address;
+
+    Closure(Bytecode bytecode, Upvalue[] upvalues, Meter meter) {
+        this.bytecode = bytecode;
+        this.upvalues = upvalues;
+        this.address = meter.allocate(Meter.OBJECT_BYTES * (1L + upvalues.length));
+    }
+
+    int address() {
+        return address;
+    }
+}

@@ -1,0 +1,191 @@
+package io.quorate.lua;
+
+import static io.quorate.lua.Values.NIL;
+
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.lua.Lexer.Kind;
+import io.quorate.lua.Lexer.Token;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.compiler.LuaC;
+
+/**
+ * Compiles a script with LuaJ's compiler, which reads it from this stream one token at a time.
+ *
+ * <p>LuaJ implements Lua 5.2, folds constants with its own arithmetic, and keeps them in hash tables whose keys a script
+ * could make collide. So the {@link Lexer} reads the source, and LuaJ sees a numbered placeholder for each name and literal.
+ * The stream also limits the constructs for which LuaJ needs quadratic time or unbounded recursion.
+ */
+final class Compiler extends InputStream {
+
+    /** The limit of a script's tokens. A token counts once more for each function around it, as name resolution does. */
+    static final int MAX_TOKENS = 50_000;
+
+    /** The limit of {@code and}, {@code or}, {@code elseif} and {@code break}, each of which extends a list of jumps. */
+    static final int MAX_BRANCHES = 2_000;
+
+    /** The limit of the commas in unfinished lists other than table constructors. */
+    private static final int MAX_COMMAS = 300;
+
+    private static final String PLACEHOLDER = "v";
+
+    /** The tokens after which a string literal would be read as the argument of a call. */
+    private static final Set<String> PREFIX_ENDS = Set.of(")", "]", "}");
+
+    /** An open bracket or block, and the counts outside it. */
+    private record Scope(String opener, int commas, int functions) {}
+
+    private final Lexer lexer;
+    private final List<Object> literals = new ArrayList<>();
+    private final Map<Object, String> placeholders = new HashMap<>();
+    private final Deque<Scope> scopes = new ArrayDeque<>(List.of(new Scope("", 0, 0)));
+    private Token token = Lexer.END;
+    private Token previous = Lexer.END;
+    private String pending = "";
+    private int pendingPosition;
+    private int line = 1;
+    private int tokens;
+    private int branches;
+    private int commas;
+    private int functions;
+
+    private Compiler(String source) {
+        this.lexer = new Lexer(source, new Meter(new Budget(), 0));
+    }
+
+    static Bytecode compile(String source) throws CommandException {
+        try {
+            return new Compiler(source).compile();
+        } catch (LuaError error) {
+            throw new CommandException("ERR Error compiling script (new function): "
+                    + Values.toLine(error.value().toString()));
+        }
+    }
+
+    private Bytecode compile() {
+        try {
+            return new Bytecode(LuaC.instance.compile(this, "="), this::literal);
+        } catch (org.luaj.vm2.LuaError error) {
+            throw lexer.error(reword(String.valueOf(error.getMessage())), token.text());
+        } catch (Meter.Exceeded _) {
+            throw lexer.error("script has too many numbers", token.text());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private String reword(String message) {
+        String problem = message.replaceFirst("^.*?:\\d+: ", "");
+        if (problem.startsWith("unexpected symbol")
+                || (problem.equals("syntax error") && previous.text().equals(")"))) {
+            return "unexpected symbol";
+        }
+        if (problem.contains("'break' for <goto>")) {
+            return "no loop to break";
+        }
+        return problem.equals("syntax error") ? "'=' expected" : problem.replace("<eos>", "<eof>");
+    }
+
+    private Object literal(LuaValue constant) {
+        if (constant.isnil() || constant.isboolean()) {
+            return constant.isnil() ? NIL : constant.toboolean();
+        }
+        String text = constant.tojstring();
+        return text.startsWith(PLACEHOLDER) ? literals.get(Integer.parseInt(text, 1, text.length(), 10)) : text;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) {
+        throw new UnsupportedOperationException("LuaJ reads single bytes");
+    }
+
+    /** A space follows each token, so that LuaJ's lookahead of one character does not advance the lexer. */
+    @Override
+    public int read() {
+        if (pendingPosition == pending.length()) {
+            previous = token;
+            token = lexer.next();
+            if (token.kind() == Kind.END) {
+                return -1;
+            }
+            count();
+            pending = translate().concat(" ");
+            pendingPosition = 0;
+        }
+        if (line < lexer.line()) {
+            line++;
+            return '\n';
+        }
+        return pending.charAt(pendingPosition++);
+    }
+
+    private String translate() {
+        return switch (token.kind()) {
+            // The compiler itself declares the parameter "self".
+            case NAME -> token.text().equals("self") ? "self" : placeholder();
+            case STRING -> quotedPlaceholder();
+            case NUMBER -> endsPrefix(previous) ? "0" : quotedPlaceholder();
+            // LuaJ would skip a control character, and a first line that starts with "#".
+            case SYMBOL, END ->
+                token.text().startsWith("char(") || (tokens == 1 && token.text().equals("#")) ? "?" : token.text();
+        };
+    }
+
+    /** A number after such a token is a syntax error, and must remain one. */
+    private static boolean endsPrefix(Token token) {
+        return token.kind() == Kind.NAME || token.kind() == Kind.STRING || PREFIX_ENDS.contains(token.text());
+    }
+
+    private String quotedPlaceholder() {
+        return "'".concat(placeholder()).concat("'");
+    }
+
+    private String placeholder() {
+        return placeholders.computeIfAbsent(token.value(), value -> {
+            literals.add(value);
+            return PLACEHOLDER.concat(Integer.toString(literals.size() - 1));
+        });
+    }
+
+    private void count() {
+        tokens += 1 + functions;
+        Scope scope = scopes.getFirst();
+        switch (token.kind() == Kind.SYMBOL ? token.text() : "") {
+            case "and", "or", "elseif", "break" -> branches++;
+            case "," -> commas += scope.opener().equals("{") ? 0 : 1;
+            case "=", "local", "return" -> commas = scope.commas();
+            case "(", "[", "{", "do", "if", "repeat", "function" -> {
+                scopes.push(new Scope(token.text(), commas, functions));
+                functions += token.text().equals("function") ? 1 : 0;
+            }
+            case ")", "]", "}", "end", "until" -> {
+                commas = scope.commas();
+                functions = scope.functions();
+                if (scopes.size() > 1) {
+                    scopes.pop();
+                }
+            }
+            default -> {}
+        }
+        if (tokens > MAX_TOKENS) {
+            throw lexer.error("script has more than " + MAX_TOKENS + " tokens", token.text());
+        }
+        if (branches > MAX_BRANCHES) {
+            throw lexer.error(
+                    "script has more than " + MAX_BRANCHES + " uses of and, or, elseif and break", token.text());
+        }
+        if (commas > MAX_COMMAS) {
+            throw lexer.error("function or expression too complex", token.text());
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.lua;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Budget;
+import java.util.List;
+
+/** The global variables. The libraries are built once, are read-only and have no state, so all runs share them. */
+final class Globals {
+
+    /** The addresses below this one belong to the libraries. */
+    static final int END_ADDRESS = 1 << 20;
+
+    static final Table STRING_METATABLE;
+    private static final Table TEMPLATE;
+
+    static {
+        Meter meter = new Meter(new Budget(), 0);
+        Table string = StringLibrary.create(meter).freeze();
+        STRING_METATABLE = Table.of(meter, "__index", string).freeze();
+        Table globals = BasicLibrary.create(meter);
+        globals.put("string", string);
+        globals.put("table", TableLibrary.create(meter).freeze());
+        globals.put("math", MathLibrary.create(meter).freeze());
+        globals.put("bit", BitLibrary.create(meter).freeze());
+        globals.put("struct", Struct.library(meter).freeze());
+        globals.put("cmsgpack", MessagePack.library(meter).freeze());
+        globals.put("cjson", JsonEncoder.library(meter).freeze());
+        globals.put("redis", RedisLibrary.create(meter).freeze());
+        for (String name : List.of("_G", "KEYS", "ARGV")) {
+            globals.put(name, false);
+        }
+        Table guard = new Table(meter);
+        guard.define("__index", Globals::undefined);
+        globals.metatable(guard.freeze());
+        TEMPLATE = globals.freeze();
+    }
+
+    private Globals() {}
+
+    static Table create(List<Bytes> keys, List<Bytes> arguments, Meter meter) {
+        Table globals = TEMPLATE.copy(meter);
+        globals.put("_G", globals);
+        globals.put("KEYS", strings(keys, meter));
+        globals.put("ARGV", strings(arguments, meter));
+        return globals.freeze();
+    }
+
+    private static Table strings(List<Bytes> words, Meter meter) {
+        Table table = new Table(meter, words.size(), 0);
+        for (int index = 0; index < words.size(); index++) {
+            meter.allocateString(words.get(index).length());
+            table.putItem(index + 1L, Values.fromBytes(words.get(index)));
+        }
+        return table;
+    }
+
+    private static Object undefined(Call call) {
+        if (!Values.isText(call.at(2))) {
+            throw call.error("Second argument to luaProtectedTableError must be a string or number");
+        }
+        throw call.error("Script attempted to access nonexistent global variable '" + call.string(2) + "'");
+    }
+}

@@ -1,0 +1,190 @@
+package io.quorate.lua;
+
+import static io.quorate.lua.Values.several;
+
+import io.quorate.core.redis.ScriptEngine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.luaj.vm2.Lua;
+
+/**
+ * The state of one run of a script: its call stack, and the few settings that a script can change.
+ *
+ * <p>A call from Lua to Lua pushes a {@link Frame} and uses no Java stack. Only a call from a {@link Builtin} or of a
+ * metamethod recurses. Both depths are limited, and exceeding either exceeds the budget.
+ */
+final class Machine {
+
+    static final int MAX_CALL_DEPTH = 10_000;
+
+    /** The limit of nested calls through {@code pcall}, callbacks and metamethods. */
+    static final int MAX_REENTRY_DEPTH = 100;
+
+    /** The limit of the values that a built-in function returns, as in Redis. */
+    static final int MAX_RESULTS = 8_000;
+
+    private static final int BUILTIN_WORK = 3;
+    private static final int ERROR_WORK = 40;
+
+    /** What starting a call returns when the function is a closure, whose result is not known yet. */
+    private enum Started {
+        FRAME
+    }
+
+    final Meter meter;
+    final ScriptEngine.Host host;
+    final Operators operators;
+
+    /** Whether the script has called {@code redis.setresp(3)}. */
+    boolean isResp3;
+
+    /** The state of {@code math.random}. */
+    long randomState = MathLibrary.randomState(0);
+
+    private final List<Frame> frames = new ArrayList<>();
+    private int reentries;
+
+    Machine(ScriptEngine.Host host) {
+        this.host = host;
+        this.meter = new Meter(host.budget(), Globals.END_ADDRESS);
+        this.operators = new Operators(this, meter);
+    }
+
+    /** Calls a function, and returns its result. After an error, the stack stays as it was when the error was raised. */
+    Object call(Object function, Object... arguments) {
+        if (++reentries > MAX_REENTRY_DEPTH) {
+            throw meter.exceed(
+                    "the script nested more than " + MAX_REENTRY_DEPTH + " protected calls, callbacks and metamethods");
+        }
+        meter.charge(BUILTIN_WORK + arguments.length / 2);
+        Object result = start(function, arguments, Frame.NO_REGISTER, false);
+        if (result == Started.FRAME) {
+            result = execute();
+        }
+        reentries--;
+        return result;
+    }
+
+    /** Calls a function, and returns its first value. */
+    Object evaluate(Object function, Object... arguments) {
+        return Values.at(call(function, arguments), 0);
+    }
+
+    /** Calls a function, and returns true and its values, or false and the error. */
+    Object[] callProtected(Object function, Object... arguments) {
+        int depth = frames.size();
+        int builtins = frame().builtins;
+        int reentriesBefore = reentries;
+        try {
+            Object[] values = Values.all(call(function, arguments));
+            meter.charge(values.length / 2);
+            return Values.prepend(true, values);
+        } catch (LuaError error) {
+            meter.unwind(2 * (reentries - reentriesBefore));
+            frames.subList(depth, frames.size()).clear();
+            frame().builtins = builtins;
+            reentries = reentriesBefore;
+            return several(false, error.value());
+        }
+    }
+
+    /** Runs the top frame until it returns. */
+    private Object execute() {
+        int depth = frames.size();
+        while (true) {
+            Frame frame = frame();
+            int instruction = frame.advance(operators);
+            int opcode = Lua.GET_OPCODE(instruction);
+            int first = Lua.GETARG_A(instruction);
+            int count = opcode == Lua.OP_TFORCALL ? 2 : Lua.GETARG_B(instruction) - 1;
+            Object result;
+            if (opcode == Lua.OP_RETURN) {
+                result = count == 1 ? frame.register(first) : frame.values(first, count);
+                frames.removeLast();
+                if (frames.size() < depth) {
+                    return result;
+                }
+            } else {
+                int operand = opcode == Lua.OP_TFORCALL ? Frame.NO_REGISTER : first;
+                result = start(
+                        frame.register(first), frame.values(first + 1, count), operand, opcode == Lua.OP_TAILCALL);
+            }
+            if (result != Started.FRAME) {
+                frame().resume(result);
+            }
+        }
+    }
+
+    private Object start(Object function, Object[] arguments, int operand, boolean isTailCall) {
+        if (function instanceof Builtin builtin) {
+            meter.charge(BUILTIN_WORK);
+            Frame caller = frame();
+            caller.builtins++;
+            Object result = builtin.body.apply(new Call(this, arguments));
+            caller.builtins--;
+            return result;
+        }
+        if (function instanceof Closure closure) {
+            if (isTailCall) {
+                frames.removeLast();
+            }
+            if (frames.size() == MAX_CALL_DEPTH) {
+                throw meter.exceed("the script nested more than " + MAX_CALL_DEPTH + " calls");
+            }
+            frames.add(new Frame(closure, arguments, isTailCall, meter));
+            return Started.FRAME;
+        }
+        Object handler = operators.metamethod(function, "__call");
+        if (!Values.isFunction(handler)) {
+            throw typeError("call", function, operand);
+        }
+        return start(handler, Values.prepend(function, arguments), operand, isTailCall);
+    }
+
+    Frame frame() {
+        return frames.getLast();
+    }
+
+    /** Returns the name by which a script has called the running built-in function. */
+    Optional<Bytecode.Variable> callee() {
+        int opcode = Lua.GET_OPCODE(frame().instruction());
+        boolean isCall = opcode == Lua.OP_CALL || opcode == Lua.OP_TAILCALL || opcode == Lua.OP_TFORCALL;
+        return isCall && frame().builtins == 1
+                ? frame().variable(Lua.GETARG_A(frame().instruction()))
+                : Optional.empty();
+    }
+
+    static String location(int line) {
+        return "user_script:" + line + ": ";
+    }
+
+    /**
+     * Returns an error whose message starts with the current line of a function, unless that function is built in.
+     *
+     * @param level 0 for the running function, 1 for its caller, and so on
+     */
+    LuaError error(long level, String message) {
+        meter.charge(ERROR_WORK);
+        meter.allocateString(2L * message.length());
+        long remaining = level;
+        for (int index = frames.size() - 1; index >= 0 && remaining >= 0; index--) {
+            meter.charge(1);
+            Frame frame = frames.get(index);
+            if (remaining == frame.builtins) {
+                return new LuaError(location(frame.line()) + message);
+            }
+            remaining -= frame.builtins + (frame.isTailCall ? 2 : 1);
+        }
+        return new LuaError(message);
+    }
+
+    /** Returns the error for an operand of the current instruction that does not support an operation. */
+    LuaError typeError(String operation, Object value, int operand) {
+        String type = "a " + Values.type(value) + " value";
+        String subject = frame().variable(operand)
+                .map(variable -> variable.kind() + " '" + variable.name() + "' (" + type + ")")
+                .orElse(type);
+        return error(0, "attempt to " + operation + " " + subject);
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.lua;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class RedisCompatibilityTest {
+
+    private static final String REPLY_MARKER = "=> ";
+
+    @Test
+    void everyRecordedScriptRepliesAsInRedis() throws IOException {
+        List<String> lines;
+        try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream("/redis-replies.txt"))) {
+            lines = new String(file.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.isEmpty() && !line.startsWith("// "))
+                    .toList();
+        }
+        List<String> differences = new ArrayList<>();
+        List<String> script = new ArrayList<>();
+        for (String line : lines) {
+            if (!line.startsWith(REPLY_MARKER)) {
+                script.add(line);
+                continue;
+            }
+            String source = String.join("\n", script);
+            String actual = REPLY_MARKER + new FakeHost().eval(source);
+            if (!actual.equals(line)) {
+                differences.add("\n" + source + "\nRedis   " + line + "\nQuorate " + actual);
+            }
+            script.clear();
+        }
+        assertThat(lines).last().asString().startsWith(REPLY_MARKER);
+        assertThat(String.join("\n", differences)).isEmpty();
+    }
+}
