@@ -170,6 +170,11 @@ public final class ClientState {
         return caller.isAnonymous() ? "default" : caller.user();
     }
 
+    /** The client's address and port. */
+    String remote() {
+        return remote;
+    }
+
     /** The client's address, without the port. */
     String address() {
         return remote.substring(0, Math.max(0, remote.lastIndexOf(':')));

@@ -24,7 +24,6 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.replica.state.Responder;
-import io.quorate.core.scan.PartitionScans;
 import io.quorate.server.fault.InjectedFaults;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -150,24 +149,5 @@ public final class Cluster {
 
     public void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
         service.as(caller.get()).scan(request, settings.requestTimeoutMillis(), guarded(callback));
-    }
-
-    /** Issues partition scans until the whole scan has ended. */
-    public void scan(PartitionScans scans, Runnable onEnd) {
-        boolean[] hasEnded = new boolean[1];
-        advance(scans, hasEnded, onEnd);
-    }
-
-    private void advance(PartitionScans scans, boolean[] hasEnded, Runnable onEnd) {
-        for (ScanRequest request : scans.nextRequests()) {
-            scan(request, outcome -> {
-                scans.onReply(request.partition(), outcome);
-                advance(scans, hasEnded, onEnd);
-            });
-        }
-        if (scans.isFinished() && !hasEnded[0]) {
-            hasEnded[0] = true;
-            onEnd.run();
-        }
     }
 }
