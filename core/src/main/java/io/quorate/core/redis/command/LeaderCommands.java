@@ -27,6 +27,7 @@ public final class LeaderCommands {
                         ObjectCommands.all(),
                         ExpiryCommands.all(),
                         KeylessCommands.all(),
+                        ListingCalls.all(),
                         ScriptCalls.all())
                 .flatMap(List::stream)
                 .forEach(spec -> BY_NAME.put(spec.name(), spec));

@@ -83,7 +83,7 @@ public final class SlowLog {
                 database,
                 spec.keys(arguments).stream().findFirst(),
                 arguments.count() - 1,
-                client.address(),
+                client.remote(),
                 client.name()));
         if (entries.size() > MAX_ENTRIES) {
             entries.removeLast();

@@ -1,6 +1,5 @@
 package io.quorate.server.redis.execution;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.redis.RunRequest;
@@ -20,10 +19,6 @@ public final class AckTracker {
 
     public void applied(int partition, Outcome.Applied write) {
         byPartition.put(partition, new LastWrite(partition, write.acks(), write.replicas(), write.quorum()));
-    }
-
-    public void applied(int partition, Bytes key, Outcome.Applied write) {
-        applied(partition, write);
     }
 
     void applied(RunRequest request, int acks, ClusterMap map) {
