@@ -8,7 +8,6 @@ import io.quorate.lua.Lexer.Kind;
 import io.quorate.lua.Lexer.Token;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -79,8 +78,11 @@ final class Compiler extends InputStream {
             throw lexer.error(reword(String.valueOf(error.getMessage())), token.text());
         } catch (Meter.Exceeded _) {
             throw lexer.error("script has too many numbers", token.text());
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (LuaError error) {
+            throw error;
+        } catch (IOException | RuntimeException _) {
+            // LuaJ fails with a NullPointerException while it reports one of these limits.
+            throw lexer.error("script has more than 200 local variables in scope or 255 upvalues", token.text());
         }
     }
 

@@ -5,8 +5,8 @@ import java.util.HexFormat;
 /** The table {@code cjson} and its function {@code encode}, with the default settings of Lua CJSON. */
 final class JsonEncoder {
 
-    /** The limit of nested arrays and objects, in both directions. */
-    static final int MAX_DEPTH = 1_000;
+    /** The limit of nested arrays and objects, in both directions. Redis allows 1,000, which could fill the Java stack. */
+    static final int MAX_DEPTH = 250;
 
     /** The characters that have a short escape sequence, and the letters of those sequences. */
     static final String ESCAPED = "\"\\/\b\f\n\r\t";

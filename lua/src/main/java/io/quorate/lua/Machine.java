@@ -40,13 +40,14 @@ final class Machine {
     boolean isResp3;
 
     /** The state of {@code math.random}. */
-    long randomState = MathLibrary.randomState(0);
+    long randomState;
 
     private final List<Frame> frames = new ArrayList<>();
     private int reentries;
 
     Machine(ScriptEngine.Host host) {
         this.host = host;
+        this.randomState = MathLibrary.randomState(host.randomSeed());
         this.meter = new Meter(host.budget(), Globals.END_ADDRESS);
         this.operators = new Operators(this, meter);
     }

@@ -8,7 +8,7 @@ import java.util.function.DoubleUnaryOperator;
 /** The table {@code math}. It uses {@link StrictMath}, whose results are the same on every machine. */
 final class MathLibrary {
 
-    private static final int TRANSCENDENTAL_WORK = 16;
+    private static final int TRANSCENDENTAL_WORK = 32;
 
     private MathLibrary() {}
 

@@ -11,7 +11,7 @@ final class MessagePack {
     /** A table that is nested more deeply is packed as nil, as in Redis. */
     private static final int MAX_PACKED_DEPTH = 16;
 
-    static final int MAX_UNPACKED_DEPTH = 500;
+    static final int MAX_UNPACKED_DEPTH = JsonEncoder.MAX_DEPTH;
 
     private static final int VALUE_WORK = 4;
 

@@ -18,7 +18,7 @@ final class Numbers {
     static final int EXACT_DIGITS = 17;
 
     /** The work of a conversion that may need arbitrary precision, for a number near 1. */
-    private static final int CONVERSION_WORK = 60;
+    private static final int CONVERSION_WORK = 120;
 
     private static final int MAX_EXACT_INTEGER_DIGITS = 15;
     private static final Pattern HEXADECIMAL =
@@ -95,7 +95,7 @@ final class Numbers {
             double magnitude = (double) Long.parseLong(text, start, text.length(), 10);
             return isNegative ? -magnitude : magnitude;
         }
-        meter.charge(2L * text.length());
+        meter.charge(3L * text.length());
         if (digits > 0 && decimalEnd(text, start) == text.length()) {
             double number = Double.parseDouble(text);
             meter.charge(exponentWork(number) / 4);
@@ -143,6 +143,14 @@ final class Numbers {
         if (Double.compare((double) integer, number) == 0 && Math.abs(number) < 1e17) {
             String text = Long.toString(integer);
             meter.scan(text.length());
+            if (text.length() <= digits) {
+                return text;
+            }
+        }
+        if (digits <= MAX_EXACT_INTEGER_DIGITS && Math.abs(number) >= 1e-3 && Math.abs(number) < 1e7) {
+            // In this range Java prints the shortest decimal that identifies the number, without an exponent.
+            meter.charge(CONVERSION_WORK / 8);
+            String text = Double.toString(number);
             if (text.length() <= digits) {
                 return text;
             }

@@ -16,7 +16,7 @@ final class RedisLibrary {
 
     private static final List<String> LOG_LEVELS = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
     private static final List<String> REPLICATION_MODES = List.of("REPL_NONE", "REPL_AOF", "REPL_REPLICA", "REPL_ALL");
-    private static final int DIGEST_WORK = 40;
+    private static final int DIGEST_WORK = 80;
     private static final int PERMISSION_WORK = 40;
 
     private RedisLibrary() {}

@@ -12,7 +12,7 @@ record StringFormat(String flags, int width, int precision, char conversion) {
     private static final String FLAGS = "-+ #0";
     private static final int MAX_DIGITS = 2;
     private static final int DEFAULT_PRECISION = 6;
-    private static final int CONVERSION_WORK = 16;
+    private static final int CONVERSION_WORK = 32;
 
     static Object format(Call call) {
         String template = call.string(1);

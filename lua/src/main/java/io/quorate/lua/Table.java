@@ -33,6 +33,11 @@ final class Table {
     /** Lua hashes only a sample of a string of this length or more, which makes similar keys collide. */
     private static final int LONG_STRING = 32;
 
+    /** A lookup among more nodes than this is likely to miss the processor's cache. */
+    private static final int CACHED_NODES = 8_192;
+
+    private static final int CACHE_MISS_WORK = 8;
+
     private static final int END = -1;
     private static final int[] NO_LINKS = {};
 
@@ -270,6 +275,9 @@ final class Table {
     /** Returns the node at which a key's collision chain starts. */
     private int home(Object key) {
         int mask = keys.length - 1;
+        if (keys.length > CACHED_NODES) {
+            charge(CACHE_MISS_WORK);
+        }
         if (key instanceof String text) {
             return hash(text) & mask;
         }

@@ -23,6 +23,7 @@ final class FakeHost implements ScriptEngine.Host {
     private static final int CALL_WORK = 42;
 
     final Map<Bytes, Bytes> data = new HashMap<>();
+    int randomSeed;
     private final Budget budget = new Budget();
     private boolean mayWrite = true;
 
@@ -114,6 +115,11 @@ final class FakeHost implements ScriptEngine.Host {
     @Override
     public void forbidWrites() {
         mayWrite = false;
+    }
+
+    @Override
+    public int randomSeed() {
+        return randomSeed;
     }
 
     @Override

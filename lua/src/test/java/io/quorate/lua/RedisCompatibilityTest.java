@@ -1,13 +1,10 @@
 package io.quorate.lua;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class RedisCompatibilityTest {
@@ -16,13 +13,7 @@ class RedisCompatibilityTest {
 
     @Test
     void everyRecordedScriptRepliesAsInRedis() throws IOException {
-        List<String> lines;
-        try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream("/redis-replies.txt"))) {
-            lines = new String(file.readAllBytes(), UTF_8)
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("// "))
-                    .toList();
-        }
+        List<String> lines = ScriptFiles.lines("redis-replies.txt");
         List<String> differences = new ArrayList<>();
         List<String> script = new ArrayList<>();
         for (String line : lines) {

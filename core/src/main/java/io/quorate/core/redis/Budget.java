@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class Budget {
 
     /** The work of a unit's scripts. One unit of work is about the cost of one Lua instruction. */
-    public static final long MAX_WORK = 4_000_000;
+    public static final long MAX_WORK = 3_000_000;
 
     /** The distinct keys that a unit reads or changes. */
     public static final int MAX_KEYS = 16_384;

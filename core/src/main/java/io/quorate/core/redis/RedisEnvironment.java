@@ -25,6 +25,11 @@ public interface RedisEnvironment {
         return Permissions.ALL;
     }
 
+    /** Returns a seed for the random numbers of one run of a script. */
+    default int randomSeed() {
+        return 0;
+    }
+
     /** Audits a command that the user's roles do not allow. */
     default void denied(String user, String command) {}
 

@@ -38,6 +38,11 @@ public interface ScriptEngine {
         /** Rejects all further write commands, for a script with the flag {@code no-writes}. */
         void forbidWrites();
 
+        /** The seed of {@code math.random} for this run. */
+        default int randomSeed() {
+            return 0;
+        }
+
         Budget budget();
     }
 
