@@ -5,6 +5,8 @@ import static io.quorate.lua.Values.NONE;
 import static io.quorate.lua.Values.isNil;
 import static io.quorate.lua.Values.several;
 
+import io.quorate.lua.Builtin.Call;
+
 /** Lua's basic functions, without those that load code or change environments. */
 final class BasicLibrary {
 
@@ -147,7 +149,7 @@ final class BasicLibrary {
 
     private static Object metatable(Call call) {
         Object substitute = call.machine.operators.metamethod(call.any(1), "__metatable");
-        return isNil(substitute) ? Operators.metatable(call.at(1)) : substitute;
+        return isNil(substitute) ? call.machine.operators.metatable(call.at(1)) : substitute;
     }
 
     private static Object changeMetatable(Call call) {

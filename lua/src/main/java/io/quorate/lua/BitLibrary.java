@@ -1,5 +1,6 @@
 package io.quorate.lua;
 
+import io.quorate.lua.Builtin.Call;
 import java.util.HexFormat;
 import java.util.function.IntBinaryOperator;
 

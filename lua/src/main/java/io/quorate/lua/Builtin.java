@@ -1,5 +1,11 @@
 package io.quorate.lua;
 
+import static io.quorate.lua.Values.NIL;
+import static io.quorate.lua.Values.NONE;
+import static io.quorate.lua.Values.isNil;
+
+import java.util.Arrays;
+
 /** A function that is implemented in Java. */
 final class Builtin {
 
@@ -18,5 +24,101 @@ final class Builtin {
 
     int address() {
         return address;
+    }
+
+    /** The arguments of one call. They are counted from 1, and converted and checked as Lua's C functions do. */
+    static final class Call {
+
+        final Machine machine;
+        final Meter meter;
+        private final Object[] values;
+
+        Call(Machine machine, Object[] values) {
+            this.machine = machine;
+            this.meter = machine.meter;
+            this.values = values;
+        }
+
+        int count() {
+            return values.length;
+        }
+
+        /** Returns an argument, or nil if it is missing. */
+        Object at(int position) {
+            return position <= values.length ? values[position - 1] : NIL;
+        }
+
+        boolean has(int position) {
+            return !isNil(at(position));
+        }
+
+        Object[] from(int position) {
+            return position > values.length ? NONE : Arrays.copyOfRange(values, position - 1, values.length);
+        }
+
+        Object any(int position) {
+            check(position <= values.length, position, "value expected");
+            return at(position);
+        }
+
+        String string(int position) {
+            if (!Values.isText(at(position))) {
+                throw expected(position, "string");
+            }
+            return Values.text(at(position), meter);
+        }
+
+        double number(int position) {
+            if (Numbers.coerce(at(position), meter) instanceof Double number) {
+                return number;
+            }
+            throw expected(position, "number");
+        }
+
+        long integer(int position) {
+            return Numbers.truncate(number(position));
+        }
+
+        long integer(int position, long absent) {
+            return has(position) ? integer(position) : absent;
+        }
+
+        Table table(int position) {
+            if (at(position) instanceof Table table) {
+                return table;
+            }
+            throw expected(position, "table");
+        }
+
+        Object function(int position) {
+            if (!Values.isFunction(at(position))) {
+                throw expected(position, "function");
+            }
+            return at(position);
+        }
+
+        void check(boolean holds, int position, String problem) {
+            if (!holds) {
+                throw badArgument(position, problem);
+            }
+        }
+
+        private LuaError expected(int position, String type) {
+            return badArgument(
+                    position, type + " expected, got " + (position > count() ? "no value" : Values.type(at(position))));
+        }
+
+        LuaError badArgument(int position, String problem) {
+            Bytecode.Variable callee = machine.callee().orElse(new Bytecode.Variable("", "?"));
+            int shown = callee.kind().equals("method") ? position - 1 : position;
+            return shown == 0 && position == 1
+                    ? error("calling '" + callee.name() + "' on bad self (" + problem + ")")
+                    : error("bad argument #" + shown + " to '" + callee.name() + "' (" + problem + ")");
+        }
+
+        /** Returns an error that names the line of the call. */
+        LuaError error(String message) {
+            return machine.error(1, message);
+        }
     }
 }

@@ -2,13 +2,11 @@ package io.quorate.lua;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Budget;
+import io.quorate.lua.Builtin.Call;
 import java.util.List;
 
 /** The global variables. The libraries are built once, are read-only and have no state, so all runs share them. */
 final class Globals {
-
-    /** The addresses below this one belong to the libraries. */
-    static final int END_ADDRESS = 1 << 20;
 
     static final Table STRING_METATABLE;
     private static final Table TEMPLATE;

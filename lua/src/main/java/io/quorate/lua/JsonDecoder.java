@@ -2,6 +2,7 @@ package io.quorate.lua;
 
 import static io.quorate.lua.Values.NIL;
 
+import io.quorate.lua.Builtin.Call;
 import java.util.HexFormat;
 import java.util.List;
 

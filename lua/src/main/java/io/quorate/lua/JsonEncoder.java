@@ -1,5 +1,6 @@
 package io.quorate.lua;
 
+import io.quorate.lua.Builtin.Call;
 import java.util.HexFormat;
 
 /** The table {@code cjson} and its function {@code encode}, with the default settings of Lua CJSON. */

@@ -3,6 +3,7 @@ package io.quorate.lua;
 import static io.quorate.lua.Values.several;
 
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.lua.Builtin.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,9 @@ final class Machine {
     /** The limit of the values that a built-in function returns, as in Redis. */
     static final int MAX_RESULTS = 8_000;
 
+    /** The addresses below this one belong to the libraries. */
+    private static final int FIRST_ADDRESS = 1 << 20;
+
     private static final int BUILTIN_WORK = 3;
     private static final int ERROR_WORK = 40;
 
@@ -39,17 +43,26 @@ final class Machine {
     /** Whether the script has called {@code redis.setresp(3)}. */
     boolean isResp3;
 
-    /** The state of {@code math.random}. */
-    long randomState;
-
     private final List<Frame> frames = new ArrayList<>();
     private int reentries;
+    private long randomState;
 
-    Machine(ScriptEngine.Host host) {
+    Machine(ScriptEngine.Host host, Table stringMetatable) {
         this.host = host;
-        this.randomState = MathLibrary.randomState(host.randomSeed());
-        this.meter = new Meter(host.budget(), Globals.END_ADDRESS);
-        this.operators = new Operators(this, meter);
+        this.meter = new Meter(host.budget(), FIRST_ADDRESS);
+        this.operators = new Operators(this, meter, stringMetatable);
+        seedRandom(host.randomSeed());
+    }
+
+    /** Seeds the generator as POSIX's {@code srand48} does. */
+    void seedRandom(int seed) {
+        randomState = Integer.toUnsignedLong(seed) << 16 | 0x330E;
+    }
+
+    /** Returns 31 random bits from POSIX's {@code lrand48}, which Redis uses. */
+    int nextRandom() {
+        randomState = (randomState * 0x5DEECE66DL + 0xB) & ((1L << 48) - 1);
+        return (int) (randomState >> 17);
     }
 
     /** Calls a function, and returns its result. After an error, the stack stays as it was when the error was raised. */

@@ -3,6 +3,7 @@ package io.quorate.lua;
 import static io.quorate.lua.Values.NONE;
 import static io.quorate.lua.Values.several;
 
+import io.quorate.lua.Builtin.Call;
 import java.util.function.DoubleUnaryOperator;
 
 /** The table {@code math}. It uses {@link StrictMath}, whose results are the same on every machine. */
@@ -24,7 +25,7 @@ final class MathLibrary {
         math.define("rad", call -> call.number(1) * (Math.PI / 180));
         math.define("min", call -> extreme(call, -1));
         math.define("max", call -> extreme(call, 1));
-        math.define("pow", call -> power(call.number(1), call.number(2), call.meter));
+        math.define("pow", call -> call.machine.operators.power(call.number(1), call.number(2)));
         math.define("ldexp", call -> Math.scalb(call.number(1), (int) call.integer(2)));
         math.define("frexp", MathLibrary::splitExponent);
         math.define("modf", MathLibrary::splitFraction);
@@ -32,7 +33,7 @@ final class MathLibrary {
         math.put("mod", math.get("fmod"));
         math.define("random", MathLibrary::random);
         math.define("randomseed", call -> {
-            call.machine.randomState = randomState((int) call.integer(1));
+            call.machine.seedRandom((int) call.integer(1));
             return NONE;
         });
         math.define("atan2", call -> {
@@ -59,12 +60,6 @@ final class MathLibrary {
             call.meter.charge(TRANSCENDENTAL_WORK);
             return function.applyAsDouble(call.number(1));
         };
-    }
-
-    static double power(double base, double exponent, Meter meter) {
-        meter.charge(TRANSCENDENTAL_WORK);
-        // In these two cases C returns 1 and Java returns NaN.
-        return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : StrictMath.pow(base, exponent);
     }
 
     private static Object remainder(Call call) {
@@ -101,16 +96,8 @@ final class MathLibrary {
         return several(integer, Math.copySign(Double.isInfinite(number) ? 0 : number - integer, number));
     }
 
-    /** Returns the state after POSIX's {@code srand48}. */
-    static long randomState(int seed) {
-        return Integer.toUnsignedLong(seed) << 16 | 0x330E;
-    }
-
-    /** Uses POSIX's {@code lrand48}, as Redis does. */
     private static Object random(Call call) {
-        long state = (call.machine.randomState * 0x5DEECE66DL + 0xB) & ((1L << 48) - 1);
-        call.machine.randomState = state;
-        double fraction = (double) ((state >> 17) % Integer.MAX_VALUE) / Integer.MAX_VALUE;
+        double fraction = (double) (call.machine.nextRandom() % Integer.MAX_VALUE) / Integer.MAX_VALUE;
         if (call.count() == 0) {
             return fraction;
         }

@@ -17,23 +17,27 @@ final class Operators {
     /** The limit of a chain of {@code __index} or {@code __newindex} tables, as in Lua. */
     private static final int MAX_CHAIN = 100;
 
+    private static final int POWER_WORK = 16;
+
     /** In the order of the opcodes. */
     private static final List<String> ARITHMETIC_EVENTS =
             List.of("__add", "__sub", "__mul", "__div", "__mod", "__pow", "__unm");
 
     private final Machine machine;
     private final Meter meter;
+    private final Table stringMetatable;
 
-    Operators(Machine machine, Meter meter) {
+    Operators(Machine machine, Meter meter, Table stringMetatable) {
+        this.stringMetatable = stringMetatable;
         this.machine = machine;
         this.meter = meter;
     }
 
-    static Object metatable(Object value) {
+    Object metatable(Object value) {
         if (value instanceof Table table) {
             return table.metatable();
         }
-        return value instanceof String ? Globals.STRING_METATABLE : NIL;
+        return value instanceof String ? stringMetatable : NIL;
     }
 
     Object metamethod(Object value, String event) {
@@ -121,9 +125,15 @@ final class Operators {
             case Lua.OP_MUL -> x * y;
             case Lua.OP_DIV -> x / y;
             case Lua.OP_MOD -> x - Math.floor(x / y) * y;
-            case Lua.OP_POW -> MathLibrary.power(x, y, meter);
+            case Lua.OP_POW -> power(x, y);
             default -> -x;
         };
+    }
+
+    double power(double base, double exponent) {
+        meter.charge(POWER_WORK);
+        // In these two cases C returns 1 and Java returns NaN.
+        return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : StrictMath.pow(base, exponent);
     }
 
     private Object eitherMetamethod(Object left, Object right, String event) {

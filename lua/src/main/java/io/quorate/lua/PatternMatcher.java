@@ -1,5 +1,6 @@
 package io.quorate.lua;
 
+import io.quorate.lua.Builtin.Call;
 import java.util.HexFormat;
 
 /** Matches a Lua pattern by backtracking. Every step is charged, so a pathological pattern exceeds the budget. */

@@ -4,6 +4,7 @@ import static io.quorate.lua.Values.NONE;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Reply;
+import io.quorate.lua.Builtin.Call;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;

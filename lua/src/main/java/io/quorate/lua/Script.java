@@ -60,7 +60,7 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) i
             host.forbidWrites();
         }
         try {
-            return run(new Machine(host), keys, arguments);
+            return run(new Machine(host, Globals.STRING_METATABLE), keys, arguments);
         } catch (Meter.Exceeded _) {
             return host.budget().failure();
         }

@@ -4,6 +4,7 @@ import static io.quorate.lua.Values.NIL;
 import static io.quorate.lua.Values.NONE;
 import static io.quorate.lua.Values.several;
 
+import io.quorate.lua.Builtin.Call;
 import java.nio.charset.StandardCharsets;
 
 /** The table {@code string}. Positions count from 1, or from the end if they are negative. */

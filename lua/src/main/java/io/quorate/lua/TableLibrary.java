@@ -4,6 +4,7 @@ import static io.quorate.lua.Values.NIL;
 import static io.quorate.lua.Values.NONE;
 import static io.quorate.lua.Values.isNil;
 
+import io.quorate.lua.Builtin.Call;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
