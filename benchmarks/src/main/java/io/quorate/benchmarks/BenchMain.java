@@ -4,6 +4,7 @@ import io.quorate.benchmarks.command.IdleCommand;
 import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
+import io.quorate.benchmarks.command.RedisCommand;
 import io.quorate.benchmarks.command.SizeCommand;
 import io.quorate.benchmarks.command.UpkeepCommand;
 import io.quorate.benchmarks.load.LostWriteException;
@@ -20,6 +21,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
         subcommands = {
             LoadCommand.class,
             PeersCommand.class,
+            RedisCommand.class,
             IdleCommand.class,
             RecoveryCommand.class,
             UpkeepCommand.class,

@@ -45,6 +45,9 @@ class BenchMainTest {
         }
         assertThat(run("load", "--load", "put:1")).isEqualTo(2);
         assertThat(run("peers", "--only", "mysql")).isEqualTo(2);
+        assertThat(run("redis", "--only", "pipeline-set", "--rounds", "0")).isEqualTo(2);
+        assertThat(run("redis", "--baseline", "no-such-build")).isEqualTo(2);
+        assertThat(printed.toString()).contains("--keys must be at least 1.", "no-such-build does not.");
     }
 
     private int load(LoopbackStore store, String load) {

@@ -155,7 +155,7 @@ public final class PeersCommand extends ClusterCommand {
                 valueBytes);
     }
 
-    private static String optionText(String option, Collection<?> values) {
+    static String optionText(String option, Collection<?> values) {
         return values.isEmpty()
                 ? ""
                 : " " + option + " " + values.stream().map(String::valueOf).collect(Collectors.joining(","));

@@ -58,20 +58,30 @@ final class LoadConnection implements ResponseListener {
         return outstanding + followUps.size();
     }
 
-    /** Sends the workload's next requests while slots and buffer space are available. */
+    /**
+     * Sends the workload's next requests while slots are free and the socket accepts them. A deep pipeline takes
+     * several buffers.
+     */
     void sendRequests() {
-        while (wire.isOpen()
-                && out.remaining() >= wire.requestBytes() + CONTROL_BYTES / 2
-                && inFlight[slot(written)] == null) {
-            Request request = nextRequest();
+        boolean filled;
+        do {
+            filled = fillBuffer();
+            flush();
+        } while (filled && out.position() == 0);
+    }
+
+    /** Buffers the next requests, and returns whether it stopped because the buffer is full. */
+    private boolean fillBuffer() {
+        while (out.remaining() >= wire.requestBytes() + CONTROL_BYTES / 2) {
+            Request request = wire.isOpen() && inFlight[slot(written)] == null ? nextRequest() : null;
             if (request == null) {
-                break;
+                return false;
             }
             inFlight[slot(written++)] = request;
             outstanding++;
             write(request);
         }
-        flush();
+        return true;
     }
 
     private @Nullable Request nextRequest() {

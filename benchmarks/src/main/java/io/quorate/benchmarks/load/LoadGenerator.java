@@ -45,6 +45,11 @@ public final class LoadGenerator {
         return new LoadGenerator(new SocketDriver(otherRouting, wires), otherRouting, tracker);
     }
 
+    /** Returns a generator for the same servers that tracks its own writes, such as those to another database. */
+    public LoadGenerator withOwnKeys(WireFactory wires) {
+        return over(routing, wires, tracker.keys());
+    }
+
     /** Writes every key once. */
     public void fill() {
         fill(FILL);

@@ -54,13 +54,18 @@ public final class InterleavedRounds {
         LoadResult result = generator.run(one.load(), timing, cost);
         long memoryBytes = cost.memoryBytes();
         if (one.load().kind().writes()) {
-            ReadBackResult readBack = generator.readBack();
-            if (readBack.lost() > 0) {
-                throw new LostWriteException(one.subject().title() + ": " + readBack.text());
-            }
+            verifyWrites(one.subject().title(), generator);
         }
         cost.awaitIdle();
         return new Measurement(
                 one, round, result, cost.micros() / (double) Math.max(1, result.operations()), memoryBytes);
+    }
+
+    /** Throws {@link LostWriteException} if an acknowledged write is missing. */
+    static void verifyWrites(String title, LoadGenerator generator) {
+        ReadBackResult readBack = generator.readBack();
+        if (readBack.lost() > 0) {
+            throw new LostWriteException(title + ": " + readBack.text());
+        }
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** A controller and workers, as {@code quorate up} starts them. */
 public final class QuorateStore implements Store {
     /** The JVM's default inlining limits. */
-    private static final String JVM_DEFAULTS = "-XX:MaxInlineLevel=15 -XX:InlineSmallCode=2500 -XX:FreqInlineSize=325 ";
+    private static final String JVM_DEFAULTS = "-XX:MaxInlineLevel=15 -XX:InlineSmallCode=2500 -XX:FreqInlineSize=325";
 
     /** Thousands of partitions take a while to start. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
@@ -38,6 +38,8 @@ public final class QuorateStore implements Store {
     private final Workspace workspace;
     private final int workers;
     private final StoreKind kind;
+    private final Path launcher;
+    private final String javaOptions;
     private final List<String> flags;
     private final int port;
     private final Path data;
@@ -53,12 +55,24 @@ public final class QuorateStore implements Store {
      * @param flags additional flags for {@code quorate up}
      */
     public QuorateStore(Workspace workspace, int workers, StoreKind kind, String... flags) {
+        this(workspace, workers, kind, script(), kind == StoreKind.TUNED ? JVM_DEFAULTS : "", flags);
+    }
+
+    /**
+     * Starts a cluster of any build.
+     *
+     * @param launcher the build's {@code bin/quorate}
+     * @param javaOptions JVM options, which precede those of QUORATE_JAVA_OPTS
+     */
+    QuorateStore(Workspace workspace, int workers, StoreKind kind, Path launcher, String javaOptions, String... flags) {
         if (workers < 1 || workers > MAX_WORKERS) {
             throw new IllegalStateException("The number of workers must be between 1 and " + MAX_WORKERS + ".");
         }
         this.workspace = workspace;
         this.workers = workers;
         this.kind = kind;
+        this.launcher = launcher;
+        this.javaOptions = javaOptions;
         this.flags = List.of(flags);
         this.port = workspace.ports().take(workers + 1, REDIS_OFFSET, PEER_OFFSET);
         this.data = workspace.directory().resolve("data-" + port);
@@ -82,7 +96,7 @@ public final class QuorateStore implements Store {
 
     /** Runs a {@code quorate} command against the cluster and waits for it to succeed. */
     public void run(Duration timeout, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(script().toString()));
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(arguments));
         command.add("--controller=" + controller());
         workspace.start(arguments[0], command).awaitSuccess(timeout);
@@ -108,6 +122,11 @@ public final class QuorateStore implements Store {
         return "http://127.0.0.1:" + (port + number);
     }
 
+    /** Returns a worker's Redis address. */
+    InetSocketAddress redisAddress(int worker) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port + worker + REDIS_OFFSET);
+    }
+
     /** Returns the number of workers, which are numbered from 1. */
     public int workers() {
         return workers;
@@ -116,9 +135,8 @@ public final class QuorateStore implements Store {
     private List<String> command() {
         Stream<String> own = Stream.of(
                 "env",
-                "QUORATE_JAVA_OPTS=" + (kind == StoreKind.TUNED ? JVM_DEFAULTS : "")
-                        + System.getenv().getOrDefault("QUORATE_JAVA_OPTS", ""),
-                script().toString(),
+                "QUORATE_JAVA_OPTS=" + javaOptions + " " + System.getenv().getOrDefault("QUORATE_JAVA_OPTS", ""),
+                launcher.toString(),
                 "up",
                 "--workers=" + workers,
                 "--port=" + port,

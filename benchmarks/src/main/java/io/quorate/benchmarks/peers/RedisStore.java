@@ -12,34 +12,43 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Redis or Valkey: a primary and two replicas, with {@code appendfsync always}. */
+/** Redis or Valkey: a primary and its replicas, with {@code appendfsync always}. */
 final class RedisStore {
     private static final List<Program> PROGRAMS = List.of(
             new Program("Redis", "redis-server", "redis-server"),
             new Program("Valkey", "valkey-server", "valkey-server"));
     private static final Version FIRST_WITH_WAITAOF = Version.parse("7.2");
-    private static final int REPLICAS = 2;
+    static final int REPLICAS = 2;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
 
     private RedisStore() {}
 
     /** Starts the servers and waits until they are ready. */
-    static Store start(Workspace workspace) {
+    static Store start(Workspace workspace, int replicas) {
         List<ServerProcess> processes = new ArrayList<>();
-        Optional<Program> best =
-                PROGRAMS.stream().filter(RedisStore::hasWaitAof).findFirst();
-        Program program = best.orElse(PROGRAMS.getFirst());
-        Wait wait = best.isPresent() ? Wait.DISKS : Wait.REPLICA;
-        int port = workspace.ports().take(1 + REPLICAS);
-        for (int server = 0; server <= REPLICAS; server++) {
+        // Valkey is preferred because it also installs itself under the name redis-server.
+        Program program = PROGRAMS.reversed().stream()
+                .filter(RedisStore::hasWaitAof)
+                .findFirst()
+                .orElse(PROGRAMS.getFirst());
+        Wait wait = waitFor(replicas);
+        int port = workspace.ports().take(1 + replicas);
+        for (int server = 0; server <= replicas; server++) {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
         }
-        processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == REPLICAS);
+        processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == replicas);
         Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         WireFactory wires = slots -> new RedisWire(workspace.content(), wait);
         return new PeerStore(version(program, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
+    }
+
+    /** Returns the strongest guarantee that the installed server offers with this many replicas. */
+    static Wait waitFor(int replicas) {
+        if (replicas == 0) {
+            return Wait.NOTHING;
+        }
+        return PROGRAMS.stream().anyMatch(RedisStore::hasWaitAof) ? Wait.DISKS : Wait.REPLICA;
     }
 
     private static boolean hasWaitAof(Program program) {
@@ -70,6 +79,9 @@ final class RedisStore {
     }
 
     private static String version(Program program, Wait wait) {
+        if (wait == Wait.NOTHING) {
+            return program.text() + " without replicas, `appendfsync always`";
+        }
         return "%s, writes acknowledged after `%s`%s"
                 .formatted(
                         program.text(),

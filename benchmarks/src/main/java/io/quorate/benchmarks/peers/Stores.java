@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** The stores that are currently running, by kind. */
 public final class Stores implements AutoCloseable {
     /** The default of {@code quorate up}. */
-    private static final int WORKERS = 4;
+    static final int WORKERS = 4;
 
     private static final Timing SLICE = new Timing(Duration.ZERO, Duration.ofSeconds(FirstMinute.SLICE_SECONDS), 0);
 
@@ -70,7 +70,7 @@ public final class Stores implements AutoCloseable {
         return switch (kind) {
             case QUORATE, PROCESSES, TUNED -> new QuorateStore(workspace, WORKERS, kind);
             case ETCD -> EtcdStore.start(workspace);
-            case REDIS -> RedisStore.start(workspace);
+            case REDIS -> RedisStore.start(workspace, RedisStore.REPLICAS);
         };
     }
 

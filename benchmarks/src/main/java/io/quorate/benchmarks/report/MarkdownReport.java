@@ -24,7 +24,12 @@ public record MarkdownReport(
     }
 
     public String text() {
-        String head = String.format(
+        return head(description) + ratios() + throughput() + startup() + warmUp() + commands();
+    }
+
+    /** Returns the date, command, machine and parameters of a run, followed by a blank line. */
+    static String head(RunDescription description) {
+        return String.format(
                 Locale.ROOT,
                 "Measured on %s with `%s`.%n%n- Machine: %s%n%s- %,d keys of 16 bytes, values of %d bytes%n- %d rounds of %.0f s;"
                         + " values are medians, and ranges are the minimum and maximum%n%n",
@@ -36,11 +41,10 @@ public record MarkdownReport(
                 description.valueBytes(),
                 description.rounds(),
                 description.seconds());
-        return head + ratios() + throughput() + startup() + warmUp() + commands();
     }
 
     /** Returns a table followed by a blank line, or an empty string if there are no rows. */
-    private static String table(String headings, Stream<String> rows) {
+    static String table(String headings, Stream<String> rows) {
         String body = rows.collect(Collectors.joining());
         return body.isEmpty() ? "" : headings + "\n" + headings.replaceAll("[^|]+", "---") + "\n" + body + "\n";
     }

@@ -3,22 +3,45 @@ package io.quorate.benchmarks.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** RESP2: {@code GET}, and {@code SET} optionally followed by a wait for replicas. */
+/** RESP2: {@code GET}, and a {@link RedisWrite} optionally followed by a wait for replicas. */
 public final class RedisWire implements Wire {
     private static final byte[] GET = bytes("*2\r\n$3\r\nGET\r\n$16\r\n");
     private static final byte[] SET = bytes("*3\r\n$3\r\nSET\r\n$16\r\n");
+    private static final byte[] INCR = command("INCR", "counter");
+    private static final byte[] LIMITER_START =
+            bytes("*5\r\n$7\r\nEVALSHA\r\n$40\r\n" + RedisWrite.limiterDigest() + "\r\n$1\r\n1\r\n$21\r\nrate:");
+
+    /** The limiter's window in milliseconds. */
+    private static final byte[] LIMITER_END = bytes("\r\n$5\r\n60000\r\n");
+
     private static final byte[] LINE_END = bytes("\r\n");
-    private static final int OVERHEAD_BYTES = 128;
+    private static final int OVERHEAD_BYTES = 160;
     private static final int INCOMPLETE = -1;
 
     private final Content content;
     private final Wait wait;
+    private final RedisWrite write;
+    private final int database;
+    private final String replyTypes;
     private final byte[] waiting;
     private final byte[] valueLength;
     private long completed;
     private int lines;
 
+    /** The number of replies to the preface that have not arrived yet. */
+    private int prefaceReplies;
+
+    /** The last reply to {@code INCR}, or 0 if the counter's value is unknown. */
+    private int counter;
+
     public RedisWire(Content content, Wait wait) {
+        this(content, wait, RedisWrite.SET, 0);
+    }
+
+    public RedisWire(Content content, Wait wait, RedisWrite write, int database) {
+        this.write = write;
+        this.database = database;
+        this.replyTypes = write.replyTypes() + wait.replyTypes();
         this.content = content;
         this.wait = wait;
         this.waiting = wait.bytes();
@@ -27,6 +50,27 @@ public final class RedisWire implements Wire {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Encodes a command whose words are ASCII. */
+    static byte[] command(String... words) {
+        StringBuilder text = new StringBuilder("*" + words.length + "\r\n");
+        for (String word : words) {
+            text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+        }
+        return bytes(text.toString());
+    }
+
+    @Override
+    public void writePreface(ByteBuffer out) {
+        if (database != 0) {
+            out.put(command("SELECT", Integer.toString(database)));
+            prefaceReplies++;
+        }
+        if (write == RedisWrite.LIMITER) {
+            out.put(command("SCRIPT", "LOAD", RedisWrite.LIMITER_SCRIPT));
+            prefaceReplies++;
+        }
     }
 
     @Override
@@ -48,11 +92,18 @@ public final class RedisWire implements Wire {
 
     @Override
     public void put(ByteBuffer out, int key, long stamp) {
-        out.put(SET);
-        Content.key(out, key);
-        out.put(valueLength);
-        content.value(out, stamp);
-        out.put(LINE_END);
+        switch (write) {
+            case SET -> {
+                Content.key(out.put(SET), key);
+                content.value(out.put(valueLength), stamp);
+                out.put(LINE_END);
+            }
+            case INCR -> out.put(INCR);
+            case LIMITER -> {
+                Content.key(out.put(LIMITER_START), key);
+                out.put(LIMITER_END);
+            }
+        }
         out.put(waiting);
     }
 
@@ -77,7 +128,14 @@ public final class RedisWire implements Wire {
                 if (end > in.limit()) {
                     return;
                 }
-                value(in, lineEnd, length, responses);
+            }
+            if (prefaceReplies > 0) {
+                if (kind == '-') {
+                    throw new IllegalStateException("Cannot set up a connection: " + text(in, begin, end));
+                }
+                prefaceReplies--;
+            } else if (kind == '$' && write == RedisWrite.SET) {
+                value(in, lineEnd, number(in, begin + 1), responses);
             } else {
                 line(in, begin, lineEnd, responses);
             }
@@ -96,20 +154,36 @@ public final class RedisWire implements Wire {
     private void line(ByteBuffer in, int begin, int end, ResponseListener responses) {
         if (in.get(begin) == '-') {
             onError(text(in, begin, end), responses);
-        } else if (++lines == wait.replyLines()) {
+            return;
+        }
+        if (in.get(begin) != replyTypes.charAt(lines)) {
+            throw new IllegalStateException("Unexpected reply to %s: %s".formatted(write, text(in, begin, end)));
+        }
+        if (write == RedisWrite.INCR && lines == 0) {
+            checkCounter(number(in, begin + 1));
+        }
+        if (++lines == replyTypes.length()) {
             lines = 0;
             responses.done(completed++, Content.NO_STAMP);
         }
     }
 
+    private void checkCounter(int value) {
+        if (counter != 0 && value != counter + 1) {
+            throw new IllegalStateException("INCR returned %d after %d.".formatted(value, counter));
+        }
+        counter = value;
+    }
+
     /**
-     * With a wait command, a rejected {@code SET} has a second reply that would be attributed to the next request, so
+     * With a wait command, a rejected write has a second reply that would be attributed to the next request, so
      * the run is aborted.
      */
     private void onError(String why, ResponseListener responses) {
         if (wait != Wait.NOTHING) {
             throw new IllegalStateException("Redis returned an error: " + why);
         }
+        counter = 0;
         responses.failed(completed++, why);
     }
 

@@ -1,21 +1,19 @@
 package io.quorate.benchmarks.wire;
 
-import java.nio.charset.StandardCharsets;
-
 /** The replication guarantee that a Redis write waits for. */
 public enum Wait {
-    NOTHING("", 1),
+    NOTHING("", ""),
     /** A replica has received the write. */
-    REPLICA("WAIT 1 0", 2),
+    REPLICA("WAIT 1 0", ":"),
     /** The write is on the disks of the primary and a replica. Requires Redis 7.2 or newer. */
-    DISKS("WAITAOF 1 1 0", 4);
+    DISKS("WAITAOF 1 1 0", "*::");
 
     private final String command;
-    private final int replyLines;
+    private final String replyTypes;
 
-    Wait(String command, int replyLines) {
+    Wait(String command, String replyTypes) {
         this.command = command;
-        this.replyLines = replyLines;
+        this.replyTypes = replyTypes;
     }
 
     public String command() {
@@ -23,16 +21,11 @@ public enum Wait {
     }
 
     byte[] bytes() {
-        String[] words = command.isEmpty() ? new String[0] : command.split(" ", -1);
-        StringBuilder text = new StringBuilder(words.length == 0 ? "" : "*" + words.length + "\r\n");
-        for (String word : words) {
-            text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
-        }
-        return text.toString().getBytes(StandardCharsets.US_ASCII);
+        return command.isEmpty() ? new byte[0] : RedisWire.command(command.split(" ", -1));
     }
 
-    /** Returns the number of reply lines per write, including those of the wait command. */
-    int replyLines() {
-        return replyLines;
+    /** Returns the first character of each line of a successful reply. */
+    String replyTypes() {
+        return replyTypes;
     }
 }

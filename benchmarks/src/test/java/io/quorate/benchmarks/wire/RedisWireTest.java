@@ -49,6 +49,49 @@ class RedisWireTest {
                 .hasMessage("Redis returned an error: -MISCONF disk");
     }
 
+    @Test
+    void theLimiterIsLoadedOnceAndCalledByItsDigest() {
+        ByteBuffer out = ByteBuffer.allocate(1_000);
+        RedisWire wire = new RedisWire(CONTENT, Wait.DISKS, RedisWrite.LIMITER, 1);
+
+        wire.writePreface(out);
+        int preface = out.position();
+        wire.put(out, 7, 255);
+        read(wire, "+OK\r\n$3\r\nabc\r\n*2\r\n:1\r\n:60000\r\n*2\r\n:1\r\n:1\r\n*2\r\n:2\r\n:9\r\n", 1);
+
+        assertThat(out.position() - preface).isLessThanOrEqualTo(wire.requestBytes());
+        assertThat(FragmentedResponses.text(out).replace("\r\n", " "))
+                .startsWith("*2 $6 SELECT $1 1 *3 $6 SCRIPT $4 LOAD ")
+                .contains(RedisWrite.limiterDigest() + " $1 1 $21 rate:key-000000000007 $5 60000 *4 $7 WAITAOF");
+        assertThat(received.responses).containsExactly("0 done");
+    }
+
+    @Test
+    void aRejectedPrefaceEndsTheRun() {
+        RedisWire wire = new RedisWire(CONTENT, Wait.NOTHING, RedisWrite.SET, 1);
+        wire.writePreface(ByteBuffer.allocate(1_000));
+
+        assertThatThrownBy(() -> read(wire, "-ERR DB index is out of range\r\n", 99))
+                .hasMessage("Cannot set up a connection: -ERR DB index is out of range");
+    }
+
+    @Test
+    void aReplyOfAnotherTypeEndsTheRun() {
+        RedisWire wire = new RedisWire(CONTENT, Wait.NOTHING, RedisWrite.LIMITER, 0);
+
+        assertThatThrownBy(() -> read(wire, "-NOSCRIPT\r\n$-1\r\n", 99)).hasMessage("Unexpected reply to LIMITER: $-1");
+        assertThat(received.responses).containsExactly("0 refused: -NOSCRIPT");
+    }
+
+    @Test
+    void theCounterMaySkipAValueOnlyAfterAnError() {
+        RedisWire wire = new RedisWire(CONTENT, Wait.NOTHING, RedisWrite.INCR, 0);
+
+        assertThatThrownBy(() -> read(wire, ":5\r\n:6\r\n-UNKNOWN\r\n:8\r\n:10\r\n", 99))
+                .hasMessage("INCR returned 10 after 8.");
+        assertThat(received.responses).containsExactly("0 done", "1 done", "2 refused: -UNKNOWN", "3 done");
+    }
+
     private void read(Wire wire, String sent, int chunkBytes) {
         FragmentedResponses.read(wire, sent.getBytes(StandardCharsets.US_ASCII), chunkBytes, received);
     }

@@ -1,0 +1,184 @@
+package io.quorate.benchmarks.peers;
+
+import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.load.MeasurementListener;
+import io.quorate.benchmarks.load.PublishLatency;
+import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.peers.RedisWorkload.Rival;
+import io.quorate.benchmarks.report.RedisReport;
+import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.RedisWrite;
+import io.quorate.benchmarks.wire.Wait;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs the workloads of {@code bench redis}. One cluster of this build serves the whole run; each rival runs only
+ * during its own workloads, because idle servers also use CPU. The baselines come first, so that every build has had
+ * the same load when it is compared.
+ */
+public final class RedisBenchmark {
+    /** An AOT cache carries profiles for the JIT compiler, and a baseline may have none. */
+    private static final String NO_AOT_CACHE = "-XX:AOTMode=off";
+
+    private static final Load WRITES = Load.parse("put:64");
+    private static final Load READS = Load.parse("get:64");
+    private static final Load PIPELINE = Load.parse("put:1x1000");
+    private static final Duration LEAD_IN = Duration.ofMillis(500);
+    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(60);
+
+    /**
+     * @param baselines the launchers of earlier builds
+     * @param warmUp how long each build runs each workload before the first round
+     */
+    public record Plan(List<Path> baselines, int rounds, Duration measured, Duration warmUp) {}
+
+    /** A running store, and what its writes wait for. */
+    private record Side(String title, Store store, Wait acknowledgement) {}
+
+    private final Workspace workspace;
+    private final Plan plan;
+    private final Consumer<String> events;
+    private final Consumer<RedisReport.Sample> samples;
+    private final List<String> versions = new ArrayList<>();
+
+    /** @param events receives progress messages */
+    public RedisBenchmark(
+            Workspace workspace, Plan plan, Consumer<String> events, Consumer<RedisReport.Sample> samples) {
+        this.workspace = workspace;
+        this.plan = plan;
+        this.events = events;
+        this.samples = samples;
+    }
+
+    /** Runs the workloads, and returns a description of each store that took part. */
+    public List<String> run(Collection<RedisWorkload> workloads) {
+        QuorateStore cluster = start(RedisReport.THIS_BUILD, QuorateStore.script());
+        versions.add("%s, %d workers in one process, JVM options `%s`"
+                .formatted(cluster.version(), cluster.workers(), jvmOptions(cluster)));
+        Side ours = new Side(RedisReport.THIS_BUILD, cluster, Wait.NOTHING);
+        for (Rival rival : Rival.values()) {
+            List<RedisWorkload> selected = workloads.stream()
+                    .filter(workload -> workload.rival() == rival)
+                    .toList();
+            if (!selected.isEmpty()) {
+                List<Side> rivals = start(rival, cluster);
+                List<Side> sides =
+                        Stream.concat(Stream.of(ours), rivals.stream()).toList();
+                selected.forEach(workload -> compare(workload, sides));
+                rivals.forEach(side -> side.store().close());
+            }
+        }
+        return List.copyOf(versions);
+    }
+
+    private QuorateStore start(String title, Path launcher) {
+        events.accept("Starting, filling and warming up %s…".formatted(title));
+        QuorateStore cluster = new QuorateStore(workspace, Stores.WORKERS, StoreKind.QUORATE, launcher, NO_AOT_CACHE);
+        LoadGenerator generator = cluster.generator(Subject.QUORATE);
+        generator.fill();
+        generator.run(WRITES, new Timing(plan.warmUp(), plan.warmUp(), 0), MeasurementListener.NONE);
+        return cluster;
+    }
+
+    private List<Side> start(Rival rival, QuorateStore ours) {
+        return switch (rival) {
+            case BASELINES -> startBaselines(jvmOptions(ours));
+            case NONE -> List.of();
+            case STANDALONE -> List.of(startRedis("Redis or Valkey, standalone", 0));
+            case REPLICATED -> List.of(startRedis("Redis or Valkey, replicated", RedisStore.REPLICAS));
+        };
+    }
+
+    private Side startRedis(String title, int replicas) {
+        Store store = RedisStore.start(workspace, replicas);
+        versions.add(title + ": " + store.version());
+        return new Side(title, store, RedisStore.waitFor(replicas));
+    }
+
+    private List<Side> startBaselines(String jvmOptions) {
+        List<Side> sides = new ArrayList<>();
+        for (Path launcher : plan.baselines()) {
+            String title = "Baseline " + (sides.size() + 1);
+            ServerProcess version = workspace.start("version", List.of(launcher.toString(), "--version"));
+            version.awaitSuccess(VERSION_TIMEOUT);
+            QuorateStore cluster = start(title, launcher);
+            if (!jvmOptions(cluster).equals(jvmOptions)) {
+                throw new IllegalStateException(
+                        "%s uses the JVM options '%s', but this build uses '%s'. Edit the launcher so that they match."
+                                .formatted(launcher, jvmOptions(cluster), jvmOptions));
+            }
+            versions.add("%s: %s, with the same JVM options and warm-up"
+                    .formatted(title, version.output().strip()));
+            sides.add(new Side(title, cluster, Wait.NOTHING));
+        }
+        return sides;
+    }
+
+    /** Returns the tuning options of a cluster's JVM, without the path of the unused AOT cache. */
+    private static String jvmOptions(QuorateStore cluster) {
+        return cluster.processes().getFirst().info().arguments().stream()
+                .flatMap(Stream::of)
+                .filter(word -> word.startsWith("-X") && !word.startsWith("-Xlog") && !word.startsWith("-XX:AOTCache="))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Alternates between the stores, in reverse order in every second round, so that drift affects them equally. */
+    private void compare(RedisWorkload workload, List<Side> sides) {
+        events.accept("Warming up for %s…".formatted(workload));
+        for (Side side : sides) {
+            // Redis has no JIT compiler, and only needs its keys created.
+            Duration warmUp = side.store() instanceof QuorateStore ? plan.warmUp() : LEAD_IN;
+            measure(workload, side, 0, new Timing(warmUp, LEAD_IN, 0));
+        }
+        for (int round = 1; round <= plan.rounds(); round++) {
+            for (Side side : round % 2 == 1 ? sides : sides.reversed()) {
+                RedisReport.Sample sample = measure(workload, side, round, new Timing(LEAD_IN, plan.measured(), 0));
+                if (sample.result().operations() == 0 || sample.result().missing() > 0) {
+                    throw new IllegalStateException("The workload failed: " + sample.text());
+                }
+                samples.accept(sample);
+            }
+        }
+    }
+
+    private RedisReport.Sample measure(RedisWorkload workload, Side side, int round, Timing timing) {
+        ResourceUsage usage = new ResourceUsage(side.store().processes());
+        LoadGenerator filled = side.store().generator(Subject.QUORATE);
+        LoadResult result = switch (workload) {
+            case SET -> runAndVerify(side, filled, WRITES, timing, usage);
+            case GET -> filled.run(READS, timing, usage);
+            case PUBLISH -> {
+                QuorateStore cluster = (QuorateStore) side.store();
+                yield new PublishLatency(cluster.redisAddress(1), cluster.redisAddress(2)).run(timing, usage);
+            }
+            case PIPELINE_SET -> runAndVerify(side, generator(side, RedisWrite.SET, 1), PIPELINE, timing, usage);
+            case PIPELINE_INCR -> generator(side, RedisWrite.INCR, 1).run(PIPELINE, timing, usage);
+            case LIMITER -> generator(side, RedisWrite.LIMITER, 0).run(WRITES, timing, usage);
+        };
+        usage.awaitIdle();
+        return new RedisReport.Sample(
+                workload, side.title(), round, result, usage.micros() / (double) Math.max(1, result.operations()));
+    }
+
+    private LoadGenerator generator(Side side, RedisWrite write, int database) {
+        return side.store()
+                .generator(Subject.QUORATE)
+                .withOwnKeys(slots -> new RedisWire(workspace.content(), side.acknowledgement(), write, database));
+    }
+
+    private static LoadResult runAndVerify(
+            Side side, LoadGenerator generator, Load load, Timing timing, ResourceUsage usage) {
+        LoadResult result = generator.run(load, timing, usage);
+        InterleavedRounds.verifyWrites(side.title(), generator);
+        return result;
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.benchmarks.wire;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** The command that a {@link RedisWire} sends for a write. */
+public enum RedisWrite {
+    SET("+"),
+    /** {@code INCR} of one key, which no other connection may change. */
+    INCR(":"),
+    /** {@code EVALSHA} of {@link #LIMITER_SCRIPT}. */
+    LIMITER("*::");
+
+    /** A fixed-window rate limiter. It returns the number of requests in the window and the time that remains. */
+    static final String LIMITER_SCRIPT = """
+            local count = redis.call('INCR', KEYS[1])
+            if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end
+            return {count, redis.call('PTTL', KEYS[1])}
+            """;
+
+    private final String replyTypes;
+
+    RedisWrite(String replyTypes) {
+        this.replyTypes = replyTypes;
+    }
+
+    /** Returns the first character of each line of a successful reply. */
+    String replyTypes() {
+        return replyTypes;
+    }
+
+    /** Returns the name under which a server caches {@link #LIMITER_SCRIPT}. */
+    static String limiterDigest() {
+        try {
+            byte[] script = LIMITER_SCRIPT.getBytes(StandardCharsets.US_ASCII);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.benchmarks.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.Wait;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(10)
+class LoadConnectionTest {
+    @Test
+    void aPipelineThatExceedsTheBufferIsSentWithoutWaitingForReplies() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Selector selector = Selector.open();
+                SocketChannel channel = SocketChannel.open(silent.getLocalSocketAddress())) {
+            channel.setOption(StandardSocketOptions.SO_SNDBUF, 128 << 10).configureBlocking(false);
+            LoadConnection connection = new LoadConnection(
+                    0,
+                    (InetSocketAddress) silent.getLocalSocketAddress(),
+                    channel.register(selector, SelectionKey.OP_READ),
+                    Load.parse("put:1x1000"),
+                    slots -> new RedisWire(new Content(16), Wait.NOTHING),
+                    new FillWorkload(new WriteTracker(2_000, 0)));
+
+            connection.sendRequests();
+
+            assertThat(connection.outstanding()).isEqualTo(1_000);
+        }
+    }
+}
