@@ -1,5 +1,6 @@
 package io.quorate.core.worker;
 
+import io.quorate.core.wire.EntryCodecV1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -216,6 +217,19 @@ class DatabaseRunsTest {
         assertThat(call(1, "SET c 1" + ";KEYS c".repeat(Keyspace.MAX_PAGES + 1)))
                 .endsWith("pages of keys; nothing was changed");
         assertThat(call(1, "GET c")).isEqualTo("nil");
+    }
+
+    @Test
+    void theStoredRepliesOfConcurrentRetriesDoNotOverfillAnEntry() {
+        call(1, "SET a " + "v".repeat(1 << 20));
+        for (int i = 0; i < 5; i++) {
+            send(1, "SET a new NX GET");
+        }
+        run("wait 2100ms", "turn w1 begins", "deliver w3 w1", "turn w1 ends", "settle");
+        assertThat(cluster.worker("w1").disk.entries().values())
+                .map(EntryCodecV1::upperBoundBytes)
+                .filteredOn(bytes -> bytes > 1 << 20)
+                .hasSize(6);
     }
 
     private void run(String... lines) {
