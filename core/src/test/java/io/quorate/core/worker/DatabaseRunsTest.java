@@ -1,6 +1,5 @@
 package io.quorate.core.worker;
 
-import io.quorate.core.wire.EntryCodecV1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -23,6 +22,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.wire.EntryCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -225,7 +225,7 @@ class DatabaseRunsTest {
         for (int i = 0; i < 5; i++) {
             send(1, "SET a new NX GET");
         }
-        run("wait 2100ms", "turn w1 begins", "deliver w3 w1", "turn w1 ends", "settle");
+        run("hold w1 loads", "wait 2100ms", "deliver w3 w1", "turn w1 begins", "release w1", "turn w1 ends", "settle");
         assertThat(cluster.worker("w1").disk.entries().values())
                 .map(EntryCodecV1::upperBoundBytes)
                 .filteredOn(bytes -> bytes > 1 << 20)

@@ -182,6 +182,11 @@ public final class Interpreter {
         }
 
         @Override
+        public int randomSeed() {
+            return keyspace.context().environment().randomSeed();
+        }
+
+        @Override
         public void forbidWrites() {
             mayWrite = false;
         }

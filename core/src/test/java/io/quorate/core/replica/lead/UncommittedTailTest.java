@@ -11,11 +11,13 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.wire.ByteWriter;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class UncommittedTailTest {
@@ -50,6 +52,20 @@ final class UncommittedTailTest {
         assertThat(lookup(Space.KEYS, "b")).isEqualTo(ABSENT);
         assertThat(lookup(Space.KEYS, "c")).isEqualTo(ABSENT);
         assertThat(lookup(Space.KEYS, "d")).isEqualTo(UNKNOWN);
+    }
+
+    @Test
+    void aClearHidesOnlyItsRangesUntilItIsApplied() {
+        add(1, put("a", "1"), put("b1", "1"));
+        Entry first = add(2, new Change.Clear(new KeyRanges(List.of(key("b"), key("c")))));
+        add(3, put("b2", "1"));
+        add(4, new Change.Clear(new KeyRanges(List.of(key("d")))));
+        assertThat(Stream.of("a", "b1", "b2", "b3", "c", "d").map(key -> lookup(Space.KEYS, key)))
+                .containsExactly(
+                        new Lookup.Found(record("1")), ABSENT, new Lookup.Found(record("1")), ABSENT, UNKNOWN, ABSENT);
+        tail.applied(first);
+        assertThat(lookup(Space.KEYS, "b3")).isEqualTo(UNKNOWN);
+        assertThat(lookup(Space.KEYS, "d")).isEqualTo(ABSENT);
     }
 
     @Test
