@@ -20,6 +20,9 @@ final class RedisLibrary {
     private static final int DIGEST_WORK = 80;
     private static final int PERMISSION_WORK = 40;
 
+    /** The work of a command in addition to what the host charges. */
+    private static final int COMMAND_WORK = 60;
+
     private RedisLibrary() {}
 
     static Table create(Meter meter) {
@@ -61,7 +64,9 @@ final class RedisLibrary {
         Reply reply = rejection.isPresent()
                 ? new Reply.Failure("ERR " + rejection.get())
                 : call.machine.host.call(words(call));
-        // The conversion charges work, and so ends the run if the command has exceeded the budget.
+        // This also ends the run if the command has exceeded the budget.
+        call.meter.charge(COMMAND_WORK);
+        call.meter.unwind(reply instanceof Reply.Failure ? 1 : 0);
         Object value = new Replies(call.machine).toValue(reply);
         if (raisesErrors && reply instanceof Reply.Failure) {
             throw new LuaError(value);
