@@ -24,16 +24,28 @@ public final class TrainingLoad {
     /** Fits the largest response, a value with its HTTP headers. */
     private static final int RESPONSE_BUFFER_BYTES = 4 << 10;
 
+    /** Puts the Lua engine into the cache, so that a worker's first script does not wait for it to be loaded. */
+    private static final String SCRIPT = "redis.call('SET', KEYS[1], cjson.encode({ARGV[1], 0.1 + 0.2}))"
+            + " return string.format('%d', #redis.call('GET', KEYS[1]))";
+
+    private static final int REQUESTS_PER_SCRIPT = 256;
+
     private volatile boolean finished;
 
     private enum Protocol {
         REDIS,
         HTTP;
 
-        byte[] request(boolean writes) {
+        byte[] request(long number) {
+            boolean writes = number % 3 != 0;
             String key = "training:" + ThreadLocalRandom.current().nextInt(KEYS);
             String text = switch (this) {
-                case REDIS -> writes ? command("SET", key, VALUE) : command("GET", key);
+                case REDIS -> {
+                    if (number % REQUESTS_PER_SCRIPT == 0) {
+                        yield command("EVAL", SCRIPT, "1", key, VALUE);
+                    }
+                    yield writes ? command("SET", key, VALUE) : command("GET", key);
+                }
                 case HTTP ->
                     (writes ? "PUT" : "GET") + " /kv/" + key + " HTTP/1.1\r\nHost: localhost\r\n"
                             + (writes ? "Content-Length: " + VALUE.length() + "\r\n\r\n" + VALUE : "\r\n");
@@ -76,7 +88,7 @@ public final class TrainingLoad {
             InputStream in = socket.getInputStream();
             byte[] response = new byte[RESPONSE_BUFFER_BYTES];
             for (long i = 0; !finished; i++) {
-                out.write(protocol.request(i % 3 != 0));
+                out.write(protocol.request(i));
                 if (in.read(response) < 0) {
                     return;
                 }
