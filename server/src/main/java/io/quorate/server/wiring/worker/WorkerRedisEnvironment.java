@@ -14,6 +14,7 @@ import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the event loop. */
 final class WorkerRedisEnvironment implements RedisEnvironment {
@@ -62,6 +63,11 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     @Override
     public void denied(String user, String command) {
         access.deny(caller(user), command);
+    }
+
+    @Override
+    public int randomSeed() {
+        return ThreadLocalRandom.current().nextInt();
     }
 
     private static Caller caller(String user) {
