@@ -1,0 +1,243 @@
+package io.quorate.acceptance.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.PortBlock;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Sends the same {@linkplain RandomRedisSteps random steps} to Quorate and to Redis 7.0, and compares the bytes of every
+ * reply and message. {@code -Dquorate.redis.seed} and {@code -Dquorate.redis.steps} choose another run.
+ */
+class RedisDifferentialIT {
+
+    private static final long SEED = Long.getLong("quorate.redis.seed", 1);
+    private static final int STEPS = Integer.getInteger("quorate.redis.steps", 300);
+
+    private static final int MAX_REPORTED = 30;
+
+    /** The known differences, each with commands whose last replies differ. The random steps avoid them. */
+    private static final String DIFFERENCES = """
+            a key cannot be empty                      | GET ''
+            a value has at most MAX_VALUE_BYTES        | SETBIT a 8388608 1
+            INCRBYFLOAT is decimal                     | SET a 1000.1; INCRBYFLOAT a 0.1
+            INCRBYFLOAT takes no hexadecimal number    | INCRBYFLOAT a 0x10
+            SAT stores a very low number as the lowest | BITFIELD a OVERFLOW SAT SET i8 0 -9223372036854775808 GET i8 0
+            the encoding depends only on the value     | SET a 1; APPEND a 2; OBJECT ENCODING a
+            MEMORY USAGE estimates a stored record     | SET a 1; MEMORY USAGE a
+            COPY stays within its database             | SET a 1; COPY a b DB 2
+            WATCH misses a key that came and went      | WATCH a; SET a 1; DEL a; MULTI; EXEC
+            WATCH sees a failed BITFIELD add bytes     | WATCH a; BITFIELD a OVERFLOW FAIL SET u1 0 2; MULTI; EXEC
+            a transaction cannot change the database   | MULTI; SELECT 2; EXEC
+            a transaction cannot list database 0       | SELECT 0; MULTI; DBSIZE; EXEC
+            a transaction cannot flush                 | MULTI; FLUSHDB
+            a script cannot call server commands       | EVAL return(redis.call('SELECT',3)) 0
+            a transaction cannot wait                  | MULTI; WAIT 0 0
+            subcommands are checked by EXEC            | MULTI; OBJECT nosuch
+            WAIT counts followers                      | WAIT 0 0
+            SET with a past expiry stores nothing      | WATCH a; SET a 1 PXAT 1; MULTI; EXEC
+            errors quote binary input in hexadecimal   | NOSUCH \u00ff
+            HELP lists what Quorate supports           | OBJECT HELP
+            COMMAND INFO has no key specifications     | COMMAND INFO get
+            """;
+
+    private static final Pattern READS_TIME = Pattern.compile("(?i)\\b(P?TTL|P?EXPIRETIME)\\b");
+    private static final Pattern TIME = Pattern.compile(":\\d{6,18}");
+
+    /** How far times may differ, in seconds or milliseconds. Generated times are further apart than this. */
+    private static final long TIME_TOLERANCE = 60_000;
+
+    private static final Programs PROGRAMS = new Programs();
+    private static final ClusterUnderTest CLUSTER =
+            ClusterUnderTest.inOneProcess("differential", "--allow-flush", "yes");
+    private static final int REDIS_PORT = PortBlock.free();
+
+    /** One connection to each server. */
+    private record Both(RespConnection redis, RespConnection quorate) implements AutoCloseable {
+
+        static Both open(int worker, int database, int protocol) throws IOException {
+            Both both = new Both(new RespConnection(REDIS_PORT), new RespConnection(CLUSTER.port() - 1_000 + worker));
+            both.redis.call("HELLO " + protocol);
+            both.quorate.call("HELLO " + protocol);
+            both.compare("SELECT " + database);
+            return both;
+        }
+
+        void compare(String commands) throws IOException {
+            compare(commands, parse(commands));
+        }
+
+        void compare(String description, List<List<String>> step) throws IOException {
+            List<String> expected = redis.pipeline(step);
+            List<String> actual = quorate.pipeline(step);
+            for (int index = 0; index < step.size(); index++) {
+                boolean readsTime = READS_TIME
+                        .matcher((step.get(index).getFirst().matches("EXEC|EVALSHA.*") ? step : step.get(index))
+                                .toString())
+                        .find();
+                String reply = readsTime ? withTimesOf(expected.get(index), actual.get(index)) : actual.get(index);
+                if (!reply.equals(expected.get(index))) {
+                    throw new AssertionError("%n%s: the last of %s%n  Redis:   %s%n  Quorate: %s"
+                            .formatted(
+                                    description,
+                                    escaped(step.subList(0, index + 1).toString()),
+                                    escaped(expected.get(index)),
+                                    escaped(reply)));
+                }
+            }
+        }
+
+        /** Compares the messages up to the one that contains the marker. */
+        void compareMessages(String description, String marker) throws IOException {
+            assertThat(messages(quorate, marker)).as(description).isEqualTo(messages(redis, marker));
+        }
+
+        @Override
+        public void close() throws IOException {
+            redis.close();
+            quorate.close();
+        }
+    }
+
+    @BeforeAll
+    static void startRedis() throws IOException {
+        assertThat(PROGRAMS.run(Programs.words("redis-server --version")))
+                .as("Replies differ between releases of Redis. Put redis-server 7.0.x, as in Debian 12, on the PATH.")
+                .contains(" v=7.0.");
+        PROGRAMS.start(
+                "redis",
+                Map.of(),
+                Programs.words("redis-server --bind 127.0.0.1 --databases 256 --port " + REDIS_PORT));
+        Programs.eventually(() -> assertThat(PROGRAMS.printed("redis")).containsIgnoringCase("ready to accept"));
+    }
+
+    @AfterAll
+    static void end() {
+        PROGRAMS.close();
+        CLUSTER.close();
+    }
+
+    @ParameterizedTest(name = "database {0}, RESP{1}")
+    @CsvSource({"0, 2", "0, 3", "1, 2", "1, 3"})
+    void repliesAreThoseOfRedis(int database, int protocol) throws IOException {
+        RandomRedisSteps steps = new RandomRedisSteps(SEED * 100 + database * 10L + protocol, database);
+        try (Both client = Both.open(protocol, database, protocol)) {
+            client.compare("FLUSHALL; CONFIG SET notify-keyspace-events ''");
+            List<String> differences = new ArrayList<>();
+            for (int step = 0; step < STEPS && differences.size() < MAX_REPORTED; step++) {
+                try {
+                    client.compare("seed " + SEED + ", step " + step, steps.next());
+                } catch (AssertionError difference) {
+                    differences.add(difference.getMessage());
+                    client.compare("FLUSHALL");
+                }
+            }
+            assertThat(differences).as("differences").isEmpty();
+        }
+    }
+
+    /** The subscriber uses another worker than the publisher. */
+    @ParameterizedTest(name = "database {0}, RESP{1}")
+    @CsvSource({"0, 2", "1, 3"})
+    void messagesAndNotificationsAreThoseOfRedis(int database, int protocol) throws IOException {
+        RandomRedisSteps steps = new RandomRedisSteps(-SEED * 100 - protocol, database);
+        try (Both client = Both.open(1, database, protocol);
+                Both subscriber = Both.open(4, 0, protocol)) {
+            client.compare("FLUSHALL; CONFIG SET notify-keyspace-events KEAn");
+            subscriber.compare("SUBSCRIBE {t}news; SUBSCRIBE {t}end; SSUBSCRIBE {t}other; PSUBSCRIBE __key*");
+            String counts =
+                    "PUBSUB NUMSUB {t}news {t}other; PUBSUB SHARDNUMSUB {t}other; PUBSUB NUMPAT; PUBSUB CHANNELS *news";
+            awaitOnEveryWorker(counts);
+            for (int step = 0; step < STEPS; step++) {
+                List<List<String>> commands = new ArrayList<>(steps.next());
+                commands.add(List.of("PUBLISH", "{t}end", "end of step"));
+                client.compare("seed " + SEED + ", step " + step, commands);
+                subscriber.compareMessages("seed " + SEED + ", step " + step + ": " + commands, "end of step");
+            }
+            subscriber.compare("PUNSUBSCRIBE; SUNSUBSCRIBE; UNSUBSCRIBE {t}news; UNSUBSCRIBE");
+            awaitOnEveryWorker(counts);
+        }
+    }
+
+    /** Workers learn of each other's subscriptions asynchronously. */
+    private static void awaitOnEveryWorker(String commands) throws IOException {
+        for (int worker = 1; worker <= CLUSTER.workers().size(); worker++) {
+            try (Both client = Both.open(worker, 0, 2)) {
+                Programs.eventually(() -> client.compare(commands));
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "RESP{0}")
+    @ValueSource(ints = {2, 3})
+    void subscriptionsAreConfirmedAsByRedis(int protocol) throws IOException {
+        try (Both client = Both.open(2, 0, protocol)) {
+            client.compare(
+                    "UNSUBSCRIBE; PUNSUBSCRIBE; SUNSUBSCRIBE; UNSUBSCRIBE a; SUBSCRIBE; SUBSCRIBE a; SUBSCRIBE a;"
+                            + " PSUBSCRIBE b*; SSUBSCRIBE c; PING; PING x; GET none; NOSUCH; UNSUBSCRIBE b; UNSUBSCRIBE;"
+                            + " SUNSUBSCRIBE c; PING; RESET; PING; GET none");
+        }
+    }
+
+    @Test
+    void theKnownDifferencesStillExist() throws IOException {
+        for (String line : DIFFERENCES.lines().toList()) {
+            List<List<String>> commands = parse(line.substring(line.indexOf('|') + 2));
+            try (Both client = Both.open(1, 3, 2)) {
+                client.compare("FLUSHDB");
+                assertThat(client.quorate().pipeline(commands).getLast())
+                        .as(line)
+                        .isNotEqualTo(client.redis().pipeline(commands).getLast());
+            }
+        }
+    }
+
+    /** Parses commands that are separated by semicolons; {@code ''} is an empty argument. */
+    private static List<List<String>> parse(String commands) {
+        return Stream.of(commands.split("; "))
+                .map(command -> List.of(command.replace("''", "").split(" ", -1)))
+                .toList();
+    }
+
+    private static String escaped(String text) {
+        return text.replace("\r", "\\r").replace("\n", "\\n").replace("\0", "\\0");
+    }
+
+    private static List<String> messages(RespConnection subscriber, String marker) throws IOException {
+        List<String> messages = new ArrayList<>();
+        do {
+            messages.add(subscriber.read());
+        } while (!messages.getLast().contains(marker));
+        return messages;
+    }
+
+    /** Replaces the times in a reply with the expected ones, where they are within the tolerance. */
+    private static String withTimesOf(String expectedReply, String actualReply) {
+        String[] expected = expectedReply.split("\r\n", -1);
+        String[] actual = actualReply.split("\r\n", -1);
+        return IntStream.range(0, actual.length)
+                .mapToObj(line ->
+                        line < expected.length && isClose(expected[line], actual[line]) ? expected[line] : actual[line])
+                .collect(Collectors.joining("\r\n"));
+    }
+
+    private static boolean isClose(String one, String other) {
+        return TIME.matcher(one).matches()
+                && TIME.matcher(other).matches()
+                && Math.abs(Long.parseLong(one.substring(1)) - Long.parseLong(other.substring(1))) <= TIME_TOLERANCE;
+    }
+}
