@@ -9,5 +9,6 @@ import java.util.List;
  *
  * @param sequence the request's number in its slot
  * @param isLast whether no attempt may run further units
+ * @param hasPublished whether these units or earlier ones of the request published a message
  */
-public record SlotRecord(long sequence, boolean isLast, List<Reply> replies) {}
+public record SlotRecord(long sequence, boolean isLast, boolean hasPublished, List<Reply> replies) {}

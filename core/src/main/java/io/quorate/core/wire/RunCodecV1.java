@@ -31,7 +31,7 @@ import java.util.Optional;
  * after   = partition index
  * attempt = gateway:fixed64 slot sequence isRetry:flag
  * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
- * slot    = version:u8 sequence isLast:flag count reply...
+ * slot    = version:u8 sequence isLast:flag hasPublished:flag count reply...
  * events  = version:u8 flags:text changeVersion
  * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
  * </pre>
@@ -200,6 +200,7 @@ public final class RunCodecV1 {
         writer.u8(VERSION);
         writer.nonNegative(slot.sequence());
         writer.flag(slot.isLast());
+        writer.flag(slot.hasPublished());
         writer.list(slot.replies(), MAX, RunCodecV1::writeReply);
         return writer.finish();
     }
@@ -207,7 +208,7 @@ public final class RunCodecV1 {
     public static SlotRecord decodeSlot(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
         reader.version("a slot record", VERSION);
-        SlotRecord slot = new SlotRecord(reader.nonNegative(), reader.flag(), readReplies(reader, 0));
+        SlotRecord slot = new SlotRecord(reader.nonNegative(), reader.flag(), reader.flag(), readReplies(reader, 0));
         reader.end();
         return slot;
     }

@@ -351,9 +351,7 @@ final class Gateway {
     private void completeRun(GatewayRequest request, RunOutcome outcome) {
         switch (outcome) {
             case RunOutcome.Done done -> {
-                // The first attempt may have stopped or changed nothing where a retry goes on, so only a retry is
-                // final.
-                if (done.isRetry() || !request.mayBeInLog) {
+                if (context.rules.isFinalReply(done.isRetry(), request.mayBeInLog)) {
                     finish(request, new ClientReply.Ran(done));
                 }
             }

@@ -72,9 +72,10 @@ final class RedisSamples {
                         LogRecordCodecV1::decode),
                 new Format<>(
                         "slot-record",
-                        Map.of("all-types", new SlotRecord(900, true, REPLIES)),
+                        Map.of("all-types", new SlotRecord(900, true, false, REPLIES)),
                         values -> new SlotRecord(
                                 values.below(1 << 30),
+                                values.anyBoolean(),
                                 values.anyBoolean(),
                                 REPLIES.subList(values.below(REPLIES.size()), REPLIES.size())),
                         RunCodecV1::encode,
@@ -88,7 +89,7 @@ final class RedisSamples {
     }
 
     private static LogRecord published(Bytes message, boolean isShard) {
-        Value slot = Value.raw(RunCodecV1.encode(new SlotRecord(1, false, List.of(Reply.ONE))), "");
+        Value slot = Value.raw(RunCodecV1.encode(new SlotRecord(1, false, true, List.of(Reply.ONE))), "");
         List<Change> changes = List.of(
                 new Change.Publish(new Publication(KEY, message, isShard, AFTER)),
                 new Change.Publish(new Publication(Bytes.EMPTY, Bytes.EMPTY, false, Optional.empty())),

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +154,48 @@ class RunsTest {
         send("MGET a b");
         run("settle", "put a=2 at w1", "settle", "checkpoint w1", "evict w1", "release w1", "settle");
         assertThat(replies()).containsExactly("2,1");
+    }
+
+    @Test
+    void aKeyThatChangesWhileEarlierKeysAreLoadedIsNotReadFromTheStore() {
+        call("MSET a 1 b 1");
+        run("checkpoint w1", "evict w1", "hold w1 loads", "hold w1 store");
+        String firstLoads = IntStream.range(0, 64).mapToObj(i -> "absent" + i).collect(Collectors.joining(" "));
+
+        send("MGET " + firstLoads + " a b");
+        run("settle", "put a=2 at w1", "settle", "checkpoint w1");
+        // The first loads of the request, the load of the put, and one more.
+        IntStream.range(0, 64 + 2).forEach(_ -> run("release w1 load"));
+        run("release w1 store", "settle", "evict w1", "release w1", "settle");
+
+        assertThat(replies()).singleElement().asString().endsWith("nil,2,1");
+    }
+
+    @Test
+    void aRetryReportsAMessageOnlyIfTheReplayedUnitsPublishedOne() {
+        assertThat(retried("SET a 1").publishedIndex()).isZero();
+        assertThat(retried("PUBLISH news 1").publishedIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void aDelayedAttemptLogsNothingAfterItsRetryHasEnded() {
+        call("SET a 0");
+        send("DEL b");
+        run("wait 2100ms", "settle");
+        int entries = cluster.worker("w1").disk.entries().size();
+
+        run("repeat w3 w1", "settle");
+
+        assertThat(cluster.worker("w1").disk.entries()).hasSize(entries);
+    }
+
+    /** Lets the leader run both a first attempt and its retry. */
+    private RunOutcome.Done retried(String command) {
+        send(command);
+        run("wait 2500ms", "settle");
+        RunOutcome.Done done = (RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome();
+        assertThat(done.isRetry()).isTrue();
+        return done;
     }
 
     @Test

@@ -69,6 +69,7 @@ final class RunLog {
     /** Takes the replies of earlier attempts; returns false if the slot has moved on to a later request. */
     boolean replay(RunView view) {
         while (request.attempt().isPresent()
+                && context.rules.replaysSlotRecords()
                 && !isLast
                 && recorded < request.units().size()) {
             Optional<Record> found = view.read(Space.IDEMPOTENCY, recordId());
@@ -84,8 +85,7 @@ final class RunLog {
             changed = recorded;
             isLast = slot.get().isLast();
             lastIndex = found.orElseThrow().revision().index();
-            // Whether the units published is not stored; assuming so only orders the next message after them.
-            publishedIndex = lastIndex;
+            publishedIndex = slot.get().hasPublished() ? lastIndex : publishedIndex;
         }
         return true;
     }
@@ -173,11 +173,14 @@ final class RunLog {
         return request.after().filter(after -> publishedIndex == 0 && after.partition() != request.partition());
     }
 
-    /** Logs the last record. */
+    /** Logs the last record, unless another attempt has. */
     void finish() {
-        if (!request.isRetry()) {
+        if (isLast) {
+            return;
+        }
+        if (!context.rules.logsLastRecord(request.isRetry())) {
             record(changed);
-        } else if (!isLast && recorded < request.units().size()) {
+        } else if (recorded < request.units().size()) {
             // Changes without a record are in the open entry, which must get the record too.
             if (changed == recorded
                     && (batch.changes(Space.IDEMPOTENCY, recordId()) || !batch.hasRoomFor(1, replyBytes))) {
@@ -195,8 +198,8 @@ final class RunLog {
         }
         List<Reply> stored = new ArrayList<>(replies.subList(recorded, end));
         stored.replaceAll(reply -> Reply.size(reply) > MAX_STORED_REPLY_BYTES ? NOT_STORED : reply);
-        Bytes encoded =
-                RunCodecV1.encode(new SlotRecord(request.attempt().orElseThrow().sequence(), isLast, stored));
+        Bytes encoded = RunCodecV1.encode(
+                new SlotRecord(request.attempt().orElseThrow().sequence(), isLast, publishedIndex > 0, stored));
         long now = batch.logTimeMillis();
         Record record = new Record(
                 Value.raw(encoded, ""), batch.revision(), now, now + context.settings.idempotencyMillis(), "");

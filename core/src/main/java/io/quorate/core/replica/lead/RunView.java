@@ -176,6 +176,8 @@ final class RunView {
         if (--loading > 0) {
             return;
         }
+        // A key that has changed meanwhile must not be loaded: its flush would not wait for that load.
+        misses.removeIf(at -> !(batch.lookup(at.space(), at.key()) instanceof Lookup.NotInMemory));
         if (hasFailed) {
             onFailed.run();
         } else if (hasMisses() && loadedBytes <= Budget.MAX_READ_BYTES) {

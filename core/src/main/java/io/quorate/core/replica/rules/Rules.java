@@ -163,7 +163,7 @@ public interface Rules {
         return seen >= base;
     }
 
-    /** Whether the entry ends every watch, because it cleared all keys without listing them. */
+    /** Whether the entry ends the watches that it overlaps, because it cleared keys without listing them. */
     default boolean endsWatches(Entry entry) {
         return entry.changes().stream().anyMatch(Change.Clear.class::isInstance);
     }
@@ -179,6 +179,24 @@ public interface Rules {
      */
     default long lowest(long stored, long fromClient) {
         return Math.max(stored, fromClient);
+    }
+
+    /** Whether a Redis request takes the replies of the units that earlier attempts have run, instead of running them. */
+    default boolean replaysSlotRecords() {
+        return true;
+    }
+
+    /** Whether an attempt of a Redis request logs where it ends, so that a delayed attempt cannot run more of it. */
+    default boolean logsLastRecord(boolean isRetry) {
+        return isRetry;
+    }
+
+    /**
+     * Whether a gateway accepts the reply to a Redis request. A first attempt may have stopped or changed nothing where a
+     * retry continues.
+     */
+    default boolean isFinalReply(boolean answersRetry, boolean wasRetried) {
+        return answersRetry || !wasRetried;
     }
 
     /** Whether a session has expired at that log time. All its writes are then rejected, even first attempts. */
