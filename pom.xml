@@ -75,6 +75,8 @@
     <playwright.version>1.62.0</playwright.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <bucket4j.version>8.19.0</bucket4j.version>
+    <spring-integration.version>7.2.0</spring-integration.version>
     <s3proxy.version>2.6.0</s3proxy.version>
     <jclouds.version>2.7.0</jclouds.version>
     <fabric8.version>7.4.0</fabric8.version>
@@ -291,6 +293,31 @@
           <exclusion>
             <groupId>io.netty</groupId>
             <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.bucket4j</groupId>
+        <artifactId>bucket4j_jdk17-lettuce</artifactId>
+        <version>${bucket4j.version}</version>
+      </dependency>
+      <!-- Without XML binding, and without what others bring in other versions. -->
+      <dependency>
+        <groupId>org.springframework.integration</groupId>
+        <artifactId>spring-integration-redis</artifactId>
+        <version>${spring-integration.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.micrometer</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.projectreactor</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-oxm</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

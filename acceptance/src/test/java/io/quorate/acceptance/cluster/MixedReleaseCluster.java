@@ -38,6 +38,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
     private final Path certificates;
     private final boolean strict;
     private final Thread atExit = new Thread(() -> running.values().forEach(Process::destroyForcibly));
+    private volatile String restarting = "";
 
     /** Starts all nodes from this distribution, with the certificates in a directory. */
     public MixedReleaseCluster(Path dist, Path certificates) {
@@ -91,7 +92,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
         }
         return id.startsWith("c")
                 ? List.of("--controllers", group("%s@127.0.0.1:%d:%d"), "--partitions", "8")
-                : List.of("--controller", group("http://127.0.0.1:%2$d"), "--redis-port", "off");
+                : List.of("--controller", group("http://127.0.0.1:%2$d"));
     }
 
     /** Starts an additional controller that waits to be added, and returns its address. */
@@ -125,11 +126,27 @@ public final class MixedReleaseCluster implements AutoCloseable {
         return (strict ? "https" : "http") + "://127.0.0.1:" + port(id);
     }
 
+    public int redisPort(String worker) {
+        return port(worker) - 1_000;
+    }
+
+    /** Whether a node passes the health check of a load balancer. Thread-safe. */
+    public boolean isReady(String id) {
+        return get(id, "/health").path("ready").asBoolean(false);
+    }
+
+    /** Whether {@link #replace} is running for this node. Thread-safe. */
+    public boolean isRestarting(String id) {
+        return restarting.equals(id);
+    }
+
     /** Shuts a node down gracefully, restarts it from this distribution, and waits until the cluster is healthy. */
     public void replace(String id, Path dist) {
+        restarting = id;
         stop(id);
         running.put(id, start(id, dist));
         awaitHealthy();
+        restarting = "";
     }
 
     private void stop(String id) {
@@ -166,9 +183,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
     public void awaitHealthy() {
         await("all nodes are up and every partition is healthy").atMost(TIMEOUT).untilAsserted(() -> {
             for (String id : ALL) {
-                assertThat(get(id, "/health").path("ready").asBoolean(false))
-                        .as(id)
-                        .isTrue();
+                assertThat(isReady(id)).as(id).isTrue();
             }
             JsonNode summary = get("c1", "/partitions").path("summary");
             assertThat(summary.path("partitions").asInt(0)).isEqualTo(8);

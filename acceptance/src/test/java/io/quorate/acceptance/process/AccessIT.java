@@ -1,6 +1,7 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
@@ -181,10 +182,10 @@ class AccessIT {
         if (command.family() == CommandFamily.LISTING) {
             return user.equals("allreader");
         }
-        if (command.firstKey() == 0) {
+        if (command.firstKey() == 0 && !usesChannel(command)) {
             return true;
         }
-        boolean writes = command.flags().contains("write");
+        boolean writes = command.mayWrite();
         return switch (user) {
             case "reader" -> ofApp && !writes;
             case "writer" -> ofApp;
@@ -193,24 +194,59 @@ class AccessIT {
         };
     }
 
-    /** Sends the command with its minimum arity and returns the error reply, or an empty string. */
+    private static boolean usesChannel(CommandSpec<?> command) {
+        return command.name().matches("S?PUBLISH|[PS]?SUBSCRIBE");
+    }
+
+    /** Sends the command with the fewest arguments that include a key or channel, and returns the error reply, or an empty string. */
     private static String response(Jedis client, CommandSpec<?> command, String key) {
         List<String> words = new ArrayList<>();
-        for (int place = 1; place < Math.abs(command.arity()); place++) {
+        for (int place = 1; place < Math.max(Math.abs(command.arity()), command.firstKey() + 1); place++) {
             boolean isKey = command.firstKey() > 0
                     && (command.lastKey() < 0 || place <= command.lastKey())
                     && (place - command.firstKey()) % command.step() == 0;
-            words.add(isKey ? key : "0");
+            words.add(isKey || usesChannel(command) ? key : "0");
         }
         try {
             client.sendCommand(() -> command.name().getBytes(StandardCharsets.UTF_8), words.toArray(String[]::new));
             if (command.name().equals("MULTI")) {
                 client.sendCommand(Protocol.Command.DISCARD);
+            } else if (command.name().matches("[PS]?SUBSCRIBE")) {
+                client.sendCommand(Protocol.Command.valueOf(command.name().replace("SUB", "UNSUB")));
             }
             return "";
         } catch (JedisDataException error) {
             return String.valueOf(error.getMessage());
         }
+    }
+
+    @Test
+    void a_script_reaches_only_the_keys_and_channels_of_its_user() {
+        try (Jedis writer = redis("writer");
+                Jedis reader = redis("reader")) {
+            assertThat(callFromScript(writer, "SET", "app/{s}", "1")).isEqualTo("OK");
+            assertThat(callFromScript(writer, "PUBLISH", "app/news", "1")).isEqualTo(0L);
+            assertThat(callFromScript(reader, "GET", "app/{s}")).isEqualTo("1");
+
+            assertThatThrownBy(() -> callFromScript(writer, "SET", "other{s}", "1"))
+                    .hasMessageContaining("NOPERM");
+            assertThatThrownBy(() -> callFromScript(writer, "GET", "other{s}")).hasMessageContaining("NOPERM");
+            assertThatThrownBy(() -> callFromScript(writer, "RENAME", "app/{s}", "other{s}"))
+                    .hasMessageContaining("NOPERM");
+            assertThatThrownBy(() -> callFromScript(writer, "PUBLISH", "other", "1"))
+                    .hasMessageContaining("NOPERM");
+            assertThatThrownBy(() -> callFromScript(reader, "SET", "app/{s}", "2"))
+                    .hasMessageContaining("NOPERM");
+            assertThat(reader.get("app/{s}")).isEqualTo("1");
+        }
+        try (Jedis reader = redis("allreader")) {
+            assertThat(reader.exists("other{s}")).isFalse();
+        }
+    }
+
+    /** The script declares only a key that the user may read, so that the gateway cannot reject it. */
+    private static Object callFromScript(Jedis client, String... command) {
+        return client.eval("return redis.call(unpack(ARGV))", List.of("app/{s}"), List.of(command));
     }
 
     @Test

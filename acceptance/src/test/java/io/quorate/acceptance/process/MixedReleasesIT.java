@@ -1,6 +1,7 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.MixedReleaseCluster;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +31,28 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * A rolling upgrade from an earlier release, including partial rollbacks, under load. All nodes have certificates,
  * which release 0.1.0 ignores.
  */
+@SuppressWarnings("deprecation")
 class MixedReleasesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int COUNTERS = 2;
 
     /** The pause between a client's requests, which leaves CPU for the starting processes. */
     private static final Duration PACE = Duration.ofMillis(25);
+
+    /** The pause between a Redis client's rounds of commands. */
+    private static final Duration REDIS_PACE = Duration.ofMillis(100);
+
+    /** Commands that need the feature level of release 0.3.0. */
+    private static final List<String> NEW_REDIS_COMMANDS =
+            List.of("EVAL return(1) 0", "PUBLISH news hello", "SETBIT bits 7 1", "SELECT 1", "SUBSCRIBE news");
 
     private static final String CURL =
             "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-all-errors -X POST";
@@ -48,6 +61,7 @@ class MixedReleasesIT {
     private final AtomicInteger byClient = new AtomicInteger();
     private final AtomicInteger byCurl = new AtomicInteger();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final List<RedisStringLoad> redisClients = new ArrayList<>();
 
     @AfterEach
     void endLoad() {
@@ -81,6 +95,10 @@ class MixedReleasesIT {
                 load.add(Thread.ofVirtual().start(() -> count(client, counter)));
             }
             load.add(Thread.ofVirtual().start(() -> curl(parts.address("w1"))));
+            if (level != FeatureLevel.FIRST) {
+                List.of("w1", "w2", "w3").forEach(worker -> redisClients.add(new RedisStringLoad(parts, worker)));
+                redisClients.forEach(redis -> load.add(Thread.ofVirtual().start(() -> sendStrings(redis))));
+            }
 
             List.of("w1", "c1", "w2", "c2", "w3").forEach(id -> parts.replace(id, present));
             // The next active controller runs the current release, and the earlier release must read what it commits.
@@ -124,14 +142,62 @@ class MixedReleasesIT {
     }
 
     /** Both releases write to one backup, which continues in the formats of the new feature level. */
-    private static void replaceTheLastDuringABackup(MixedReleaseCluster parts, Path present) {
+    private void replaceTheLastDuringABackup(MixedReleaseCluster parts, Path present) {
         Path backup = relative(Quorate.freshDirectory("mixed-backup"));
         succeed(parts, "backup start " + backup);
-        finishUpgrade(parts, present);
+        finishUpgradeUnderRedisLoad(parts, present);
         succeed(parts, "backup stop");
         assertThat(Quorate.run(Map.of(), List.of("backup", "verify", backup.toString())))
                 .satisfies(verified ->
                         assertThat(verified.exitCode()).as(verified.output()).isZero());
+    }
+
+    /** Connections to the upgraded workers stay open while the feature level rises, and gain the new commands. */
+    private void finishUpgradeUnderRedisLoad(MixedReleaseCluster parts, Path present) {
+        awaitRedisRounds();
+        List<Integer> reconnections =
+                redisClients.stream().map(RedisStringLoad::reconnections).toList();
+        try (Jedis redis = RedisStringLoad.connect(parts, "w1")) {
+            for (String command : NEW_REDIS_COMMANDS) {
+                assertThatThrownBy(() -> send(redis, command), command)
+                        .hasMessageContaining("is available once every node has been upgraded");
+            }
+            finishUpgrade(parts, present);
+            await("the worker learns the feature level")
+                    .atMost(TIMEOUT)
+                    .ignoreException(JedisDataException.class)
+                    .until(() -> redis.eval("return 1").equals(1L));
+            NEW_REDIS_COMMANDS.forEach(command -> send(redis, command));
+        }
+        awaitRedisRounds();
+        assertThat(redisClients).extracting(RedisStringLoad::reconnections).isEqualTo(reconnections);
+    }
+
+    private static void send(Jedis redis, String command) {
+        List<String> words = List.of(command.split(" "));
+        redis.sendCommand(
+                Protocol.Command.valueOf(words.getFirst()),
+                words.stream().skip(1).toArray(String[]::new));
+    }
+
+    /** Waits until every Redis client has begun and completed a further round. */
+    private void awaitRedisRounds() {
+        for (RedisStringLoad redis : redisClients) {
+            int before = redis.rounds();
+            await("Redis commands").atMost(TIMEOUT).until(() -> redis.rounds() > before + 1 || !failures.isEmpty());
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    private void sendStrings(RedisStringLoad redis) {
+        try (redis) {
+            while (continues.get() && failures.isEmpty()) {
+                LockSupport.parkNanos(REDIS_PACE.toNanos());
+                redis.runRound();
+            }
+        } catch (RuntimeException | AssertionError failure) {
+            failures.add("Redis at " + redis.worker() + " at " + Instant.now() + ": " + failure);
+        }
     }
 
     private static void finishUpgrade(MixedReleaseCluster parts, Path present) {

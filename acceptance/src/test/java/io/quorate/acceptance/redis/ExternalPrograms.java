@@ -1,0 +1,73 @@
+package io.quorate.acceptance.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.Quorate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Runs the Node.js and Python programs in {@code src/test/programs}, which exit with 0 if their assertions hold. */
+final class ExternalPrograms {
+    private static final Path SOURCES = Path.of("src/test/programs").toAbsolutePath();
+    private static final Duration RUN_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(10);
+
+    /** A Python that can import redis-py. {@code ./quorate test} sets the variable. */
+    private static final String PYTHON = System.getenv().getOrDefault("PYTHON", "/usr/bin/python3");
+
+    private ExternalPrograms() {}
+
+    static void run(String file, List<String> urls) throws IOException, InterruptedException {
+        boolean isPython = file.endsWith(".py");
+        List<String> command = new ArrayList<>(
+                List.of(isPython ? PYTHON : "node", SOURCES.resolve(file).toString()));
+        command.addAll(urls);
+        execute(command, isPython ? Map.of() : Map.of("NODE_PATH", nodeModules().toString()), RUN_TIMEOUT);
+    }
+
+    /** Installs the npm packages into the user's cache, once for each content of {@code package.json}. */
+    private static Path nodeModules() throws IOException, InterruptedException {
+        Path manifest = SOURCES.resolve("package.json");
+        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
+        Path installed = Path.of(cache, "quorate", "npm-" + UUID.nameUUIDFromBytes(Files.readAllBytes(manifest)));
+        if (!Files.exists(installed)) {
+            Path partial = Files.createTempDirectory(Files.createDirectories(Path.of(cache, "quorate")), "partial-");
+            Files.copy(manifest, partial.resolve("package.json"));
+            List<String> install = List.of(
+                    "npm",
+                    "install",
+                    "--prefix=" + partial,
+                    "--no-package-lock",
+                    "--no-audit",
+                    "--no-fund",
+                    "--ignore-scripts");
+            execute(install, Map.of(), INSTALL_TIMEOUT);
+            Files.move(partial, installed, StandardCopyOption.ATOMIC_MOVE);
+        }
+        return installed.resolve("node_modules");
+    }
+
+    private static void execute(List<String> command, Map<String, String> environment, Duration timeout)
+            throws IOException, InterruptedException {
+        Path output = Quorate.freshDirectory("program").resolve("output.txt");
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        try {
+            boolean hasEnded = process.waitFor(timeout);
+            String printed = Files.readString(output);
+            assertThat(hasEnded).as("%s exits; output: %s", command, printed).isTrue();
+            assertThat(process.exitValue()).as("%s: %s", command, printed).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
