@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture;
 
+import io.quorate.acceptance.torture.client.ScriptCounters;
 import io.quorate.acceptance.torture.client.Availability;
 import io.quorate.acceptance.torture.client.ClientWorkload;
 import io.quorate.acceptance.torture.client.FinalCheck;
@@ -70,6 +71,7 @@ final class Torture {
         TorturedCluster cluster = environment.cluster();
         Availability availability = new Availability(RunPlan.PARTITIONS);
         HistoryRecorder recorder = new HistoryRecorder(plan.history());
+        ScriptCounters counters = new ScriptCounters(cluster, violations);
         StallDetector stalls = StallDetector.start();
         FaultScheduler scheduler;
         Optional<BackupReport> restores;
@@ -94,7 +96,8 @@ final class Torture {
                     new FaultInjector(cluster, view, environment.network(), environment.smallDisk(), violations);
             scheduler = new FaultScheduler(
                     faults, enabledFaults(environment), view, workload, availability, violations, events);
-            try (workload) {
+            try (workload; counters) {
+ counters.start();
                 workload.start(plan.seed(), plan.clients());
                 Optional<Thread> modeSwitcher = cluster.secure()
                         .map(run -> Thread.ofVirtual()
@@ -105,12 +108,15 @@ final class Torture {
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
             finish(environment, view, new FinalCheck(kv, recorder, view, violations), workload.allKeys());
+            counters.check();
             kv.unexpectedResponses()
                     .forEach((response, times) -> violations.violation(times + " unexpected responses: " + response));
             environment.close();
             restores = backup.map(each -> each.restore(recorder, workload.allKeys(), events));
         }
-        return report(environment, recorder, scheduler, stalls, restores);
+        Map<String, Map<String, Long>> operations = new TreeMap<>(recorder.counts());
+        operations.put("script", counters.counts());
+        return report(environment, operations, scheduler, stalls, restores);
     }
 
     private static void join(Thread thread) {
@@ -147,7 +153,7 @@ final class Torture {
 
     private Report report(
             TortureEnvironment environment,
-            HistoryRecorder recorder,
+            Map<String, Map<String, Long>> operations,
             FaultScheduler scheduler,
             StallDetector stalls,
             Optional<BackupReport> backup) {
@@ -158,7 +164,7 @@ final class Torture {
                 command(),
                 environment.network().canCut() ? "network namespaces" : "loopback",
                 stalls.longestPauseMillis(),
-                recorder.counts(),
+                operations,
                 scheduler.reports(),
                 skippedFaults(environment),
                 backup,

@@ -88,7 +88,7 @@ public final class TortureMain implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "18000",
             description = "The HTTP port of the first controller. Workers use the following ports; peer ports are 1000"
-                    + " higher. Default: 18000.")
+                    + " higher, and Redis ports 1000 lower. Default: 18000.")
     private int port;
 
     @Option(

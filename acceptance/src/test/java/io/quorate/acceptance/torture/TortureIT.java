@@ -34,7 +34,7 @@ class TortureIT {
 
         reporter.publishEntry("torture", ended.printed());
         assertThat(ended.exitCode()).as(ended.printed()).isZero();
-        assertThat(ended.printed()).contains("restores: 2,");
+        assertThat(ended.printed()).contains("restores: 2,").containsPattern("script +[1-9]\\d* applied");
         assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);
     }
 

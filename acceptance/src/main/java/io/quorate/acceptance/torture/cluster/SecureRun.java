@@ -23,11 +23,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 
 /** The certificates and administrator of a secure run, and its changes of the security mode. */
 public final class SecureRun {
+    public static final String USER = "admin";
+    public static final String PASSWORD = "of the run";
+
     private static final Duration VALIDITY = Duration.ofDays(30);
-    private static final String PASSWORD = "of the run";
     private static final long PAUSE_MILLIS = 500;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -76,13 +79,18 @@ public final class SecureRun {
         return settings;
     }
 
+    /** Returns a context that trusts the CA. */
+    public SSLContext tls() {
+        return CaCertificates.trusted(directory.resolve("c1").resolve("ca.crt"));
+    }
+
     /** Configures a client to trust the CA and to authenticate as the administrator. */
     public HttpClient.Builder authenticated(HttpClient.Builder client) {
-        return client.sslContext(CaCertificates.trusted(directory.resolve("c1").resolve("ca.crt")))
+        return client.sslContext(tls())
                 .authenticator(new Authenticator() {
                     @Override
                     protected PasswordAuthentication getPasswordAuthentication() {
-                        return new PasswordAuthentication("admin", PASSWORD.toCharArray());
+                        return new PasswordAuthentication(USER, PASSWORD.toCharArray());
                     }
                 });
     }

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.torture.cluster;
 
+import java.time.Duration;
+import java.net.InetSocketAddress;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.cli.cluster.ChildCommand;
 import io.quorate.cli.cluster.NodePlan;
@@ -23,7 +25,11 @@ public final class TorturedCluster implements AutoCloseable {
     /** A worker with less free space than this rejects new values. */
     public static final long DISK_RESERVE_BYTES = 48L << 20;
 
+    /** Shorter than the default, so that some Redis commands time out. */
+    public static final Duration REDIS_TIMEOUT = Duration.ofSeconds(10);
+
     private static final int PEER_PORT_OFFSET = 1_000;
+    private static final int REDIS_PORT_OFFSET = -1_000;
     private static final int CONTROLLER_STEP = 100;
 
     private final RunPlan plan;
@@ -80,6 +86,7 @@ public final class TorturedCluster implements AutoCloseable {
                     RunPlan.CONTROLLERS.stream().map(this::advertised).collect(Collectors.joining(",")));
             flags.put(Setting.DISK_RESERVE, Long.toString(DISK_RESERVE_BYTES));
             flags.put(Setting.LOG_MAX_BYTES, "64MiB");
+            flags.put(Setting.REDIS_TIMEOUT, Long.toString(REDIS_TIMEOUT.toSeconds()));
         } else {
             flags.put(Setting.WORKERS, Integer.toString(RunPlan.WORKERS.size()));
             flags.put(Setting.PARTITIONS, Integer.toString(RunPlan.PARTITIONS));
@@ -101,6 +108,10 @@ public final class TorturedCluster implements AutoCloseable {
     /** Returns the URL at which clients reach a node. */
     public String address(String id) {
         return secure.isPresent() ? advertised(id).replace("http:", "https:") : advertised(id);
+    }
+
+    public InetSocketAddress redisAddress(String worker) {
+        return new InetSocketAddress(network.host(worker), nodePlan(worker).httpPort() + REDIS_PORT_OFFSET);
     }
 
     public Optional<SecureRun> secure() {
