@@ -1,5 +1,7 @@
 package io.quorate.simulation.check;
 
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
@@ -35,7 +37,8 @@ public final class CommittedLog {
     private final Set<Bytes> executed = new HashSet<>();
     private final Set<Bytes> reexecuted = new HashSet<>();
     private final Set<Bytes> reexecutedKeys = new TreeSet<>();
-    private final TreeSet<Long> cleared = new TreeSet<>();
+    private final TreeMap<Long, KeyRanges> cleared = new TreeMap<>();
+    private final Set<StateKey> redisRecords = new TreeSet<>();
 
     public CommittedLog(int partition) {
         this.partition = partition;
@@ -70,6 +73,7 @@ public final class CommittedLog {
                 StateKey stateKey = new StateKey(expire.space(), expire.key());
                 checkExpired(index, stateKey);
                 idempotencyRecords.remove(stateKey);
+                redisRecords.remove(stateKey);
                 record(index, stateKey, Optional.empty());
             }
             case Change.RecordOutcome recorded -> {
@@ -91,14 +95,18 @@ public final class CommittedLog {
             }
             case Change.RenewSession renew -> {
                 StateKey stateKey = new StateKey(Space.IDEMPOTENCY, renew.id());
-                checkSessionWrite(index, stateKey, renew.record());
+                if (IdempotencyIds.isOfSession(renew.id())) {
+                    checkSessionWrite(index, stateKey, renew.record());
+                } else {
+                    redisRecords.add(stateKey);
+                }
                 record(index, stateKey, Optional.of(renew.record()));
             }
             case Change.Clear clear -> {
                 keys.stream()
                         .filter(stateKey -> clear.keys().contains(stateKey.key()))
                         .forEach(stateKey -> record(index, stateKey, Optional.empty()));
-                cleared.add(index);
+                cleared.put(index, clear.keys());
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
@@ -191,10 +199,10 @@ public final class CommittedLog {
         return keys;
     }
 
-    /** Whether the partition was cleared at an index in {@code (after, upTo]}. */
-    public boolean wasCleared(long after, long upTo) {
-        Long next = cleared.higher(after);
-        return next != null && next <= upTo;
+    /** Whether keys with this prefix were cleared at an index in {@code (after, upTo]}. */
+    public boolean wasCleared(Bytes prefix, long after, long upTo) {
+        return cleared.subMap(after, false, Math.max(after, upTo), true).values().stream()
+                .anyMatch(ranges -> ranges.overlaps(prefix));
     }
 
     /** Whether the write with this ID was ever executed; see {@link WriteIds}. */
@@ -205,6 +213,11 @@ public final class CommittedLog {
     /** Returns the idempotency keys and sessions that remain after the whole log is applied. */
     Set<StateKey> idempotencyRecords() {
         return idempotencyRecords;
+    }
+
+    /** Returns the remaining slot records and the notification setting, which count toward no limit. */
+    Set<StateKey> redisRecords() {
+        return redisRecords;
     }
 
     /** Returns the log time at the applied index. */

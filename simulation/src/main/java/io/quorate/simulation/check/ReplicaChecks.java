@@ -238,6 +238,7 @@ public final class ReplicaChecks {
         }
         if (replica.applied().index() % IDEMPOTENCY_CHECK_INTERVAL == 0) {
             log.idempotencyRecords().forEach(stateKey -> checkState(worker, replica, stateKey));
+            log.redisRecords().forEach(stateKey -> checkState(worker, replica, stateKey));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.quorate.simulation.client;
 
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.redis.RunOutcome;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
@@ -29,6 +32,7 @@ import java.util.TreeMap;
 public final class Clients {
     private static final long TIMEOUT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
     private static final double SCANS = 0.05;
+    private static final double REDIS = 0.2;
     private static final double READS = 0.4;
     private static final double BURSTS = 0.01;
     private static final int MAX_BURST = 8;
@@ -44,6 +48,7 @@ public final class Clients {
     private final ScanCalls scans;
     private final WatchCalls watches;
     private final SessionCalls sessions;
+    private final RedisConnections redis;
     private final CallRecorder recorder;
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
@@ -63,6 +68,7 @@ public final class Clients {
         this.scans = new ScanCalls(cluster, invariants, workload, partitions);
         this.watches = new WatchCalls(cluster, invariants, partitions, () -> ++lastRequestId);
         this.sessions = new SessionCalls(cluster);
+        this.redis = new RedisConnections(cluster, invariants, durability, () -> ++lastRequestId);
         this.recorder = new CallRecorder(partitioning);
     }
 
@@ -87,6 +93,11 @@ public final class Clients {
         Timeline time = cluster.time;
         SimulatedWorker worker = up.get();
         watches.maintain(worker);
+        if (cluster.hasRedisClients() && worker.core().orElseThrow().level() >= FeatureLevel.V0_3 && time.chance(REDIS)) {
+            operations++;
+            redis.operate(worker, faultFree);
+            return;
+        }
         if (time.chance(SCANS)) {
             operations++;
             scans.send(++lastRequestId, worker, faultFree, TIMEOUT_NANOS);
@@ -186,7 +197,8 @@ public final class Clients {
 
     public void onResponse(long requestId, ClientReply response) {
         switch (response) {
-            case ClientReply.Ran _, ClientReply.Fed _ -> throw new IllegalStateException("no Redis request was sent");
+            case ClientReply.Ran(RunOutcome outcome) -> redis.onResponse(requestId, outcome);
+            case ClientReply.Fed(FeedOutcome outcome) -> redis.subscriber().onResponse(requestId, outcome);
             case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);
@@ -240,9 +252,10 @@ public final class Clients {
         recorder.read(call, outcome, cluster.time.nanos());
     }
 
-    /** Checks that, without faults, every watch catches up with the log. */
+    /** Checks that, without faults, every watch and subscriber catches up with the log. */
     public void awaitWatches() {
         watches.awaitEnd();
+        redis.subscriber().awaitEnd();
     }
 
     /**
@@ -261,6 +274,7 @@ public final class Clients {
         });
         scans.check(TIMEOUT_NANOS + GRACE_NANOS);
         responses.checkRejected();
+        redis.check();
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             invariants.committed(partition).reexecutedKeys().forEach(recorder::exclude);
         }

@@ -1,5 +1,6 @@
 package io.quorate.simulation.client;
 
+import io.quorate.core.redis.Databases;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ReadOutcome;
@@ -107,13 +108,15 @@ final class ScanCalls {
         cluster.coverage().record(Coverage.RareEvent.PAGE_SCANNED);
         ReadOutcome.Served served = page.served();
         List<KeyedRecord> expected = expected(scan.request(), served.applied().index());
-        List<KeyedRecord> first =
-                expected.subList(0, Math.min(expected.size(), scan.request().limit()));
+        List<KeyedRecord> first = expected.stream()
+                .limit(scan.request().limit())
+                .takeWhile(each -> !startsPage(each.key(), scan.request()))
+                .toList();
         boolean ends = page.next().isEmpty();
         boolean correct =
                 matchesStored(scan.request().partition(), served.applied().index(), first, page.records())
                         && page.count() == first.size()
-                        && (!ends || expected.size() <= scan.request().limit())
+                        && (!ends || expected.size() == first.size())
                         && page.next()
                                 .filter(next -> skipsOrRepeats(next, expected, page.count()))
                                 .isEmpty();
@@ -133,6 +136,11 @@ final class ScanCalls {
                     Invariant.READ_IS_FRESH,
                     "%s was served by %s after a later entry was acknowledged".formatted(scan, served));
         }
+    }
+
+    /** The marker of a Redis database always starts a page. */
+    private static boolean startsPage(Bytes key, ScanRequest request) {
+        return key.equals(Databases.prefix(Databases.of(key))) && !key.equals(request.start());
     }
 
     private boolean matchesStored(int partition, long index, List<KeyedRecord> stored, List<KeyedRecord> returned) {

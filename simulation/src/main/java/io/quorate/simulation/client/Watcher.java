@@ -201,7 +201,7 @@ final class Watcher {
     /** Whether the partition was cleared after the last delivered change, up to the index. */
     private boolean wasCleared(int partition, long upTo) {
         Position after = delivered[partition];
-        return after != null && invariants.committed(partition).wasCleared(after.index(), upTo);
+        return after != null && invariants.committed(partition).wasCleared(prefix, after.index(), upTo);
     }
 
     /** Returns the first undelivered change up to the index. */

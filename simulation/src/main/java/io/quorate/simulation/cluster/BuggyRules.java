@@ -125,6 +125,26 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
+    public long publishedUpTo(long applied, long last) {
+        return is(InjectedBug.MESSAGE_BEFORE_COMMIT) ? last : applied;
+    }
+
+    @Override
+    public boolean replaysSlotRecords() {
+        return !is(InjectedBug.SCRIPT_APPLIED_TWICE);
+    }
+
+    @Override
+    public boolean logsLastRecord(boolean isRetry) {
+        return isRetry && !is(InjectedBug.RETRY_LEAVES_NO_RECORD);
+    }
+
+    @Override
+    public boolean isFinalReply(boolean answersRetry, boolean wasRetried) {
+        return is(InjectedBug.FIRST_ATTEMPT_ANSWERS) || STANDARD.isFinalReply(answersRetry, wasRetried);
+    }
+
+    @Override
     public boolean reaches(LogPosition applied, LogPosition required) {
         return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, required);
     }

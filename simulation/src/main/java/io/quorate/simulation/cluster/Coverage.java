@@ -105,6 +105,12 @@ public final class Coverage {
         DRAIN_CANCELLED,
         CONTROLLER_ADDED,
         CONTROLLER_REMOVED,
+        /** A Redis request was answered after the gateway had sent it again. */
+        REDIS_RETRIED,
+        /** A leader ran only the first commands of a request. */
+        REDIS_PIPELINE_SPLIT,
+        REDIS_TIMED_OUT,
+        MESSAGE_DELIVERED,
         UPGRADE_ROLLED_BACK,
         UPGRADE_DONE,
         SALVAGED

@@ -25,13 +25,15 @@ public record RunProfile(
     public static final RunProfile STEADY = new RunProfile(
             8_000, 0, WorkerSettings.STANDARD.maxIdempotencyRecords(), WorkerSettings.STANDARD.appendBytes(), 0, true);
 
+    /** The TTL of idempotency keys and slot records, unless steady. */
+    public static final long IDEMPOTENCY_MILLIS = 60_000;
+
     private static final long RETAINED_BYTES = 2_048;
     private static final long TRANSFER_BYTES = 24_000;
     private static final long APPEND_BYTES = 300;
     private static final long ONE_ENTRY_BYTES = 1;
     private static final long IN_FLIGHT_BYTES = 1_500;
     private static final long BACKLOG_BYTES = 3_000;
-    private static final long IDEMPOTENCY_MILLIS = 60_000;
     private static final int FEW_IDEMPOTENCY_RECORDS = 30;
     private static final long SESSION_IDLE_MILLIS = 4_000;
     private static final double[] BUSY_PROBABILITIES = {0, 0.02, 0.2};

@@ -89,6 +89,11 @@ public final class SimulatedCluster {
         }
     }
 
+    /** Whether some clients use Redis commands. Two seeds in eleven do, with every topology. */
+    public boolean hasRedisClients() {
+        return !profile.steady() && Math.floorMod(seed, 11L) >= 9;
+    }
+
     public Releases releases() {
         return releases;
     }

@@ -19,6 +19,8 @@ import java.util.TreeMap;
 final class SimulatedStore {
     private static final int CHUNKS = 3;
     private static final int SCAN_BATCH = 2;
+    private static final double SLOW_LOADS = 0.05;
+    private static final long MAX_SLOW_LOAD_NANOS = 50_000_000;
 
     private final SimulatedWorker worker;
     private final SimulatedCluster cluster;
@@ -43,7 +45,9 @@ final class SimulatedStore {
     }
 
     void load(Effect.Load load) {
-        worker.whileAlive(time.random().nextLong(20_000, 400_000), () -> {
+        // A Redis request loads many keys, and writes should be able to commit between the first and the last.
+        long maxNanos = cluster.hasRedisClients() && time.chance(SLOW_LOADS) ? MAX_SLOW_LOAD_NANOS : 400_000;
+        worker.whileAlive(time.random().nextLong(20_000, maxNanos), () -> {
             boolean readable = worker.disk().isReadable(load.partition(), load.space(), load.key());
             if (!readable && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT)) {
                 worker.submit(core -> core.loadFailed(load.partition(), load.load(), worker.now()));

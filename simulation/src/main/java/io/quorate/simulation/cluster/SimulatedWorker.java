@@ -173,6 +173,7 @@ public final class SimulatedWorker {
                 disk.lastSequence(),
                 disk.recover(cluster::recovers),
                 now());
+        core.attach(new SimulatedRedis(this, cluster));
         cluster.network.connect(id, this::receive);
         cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {

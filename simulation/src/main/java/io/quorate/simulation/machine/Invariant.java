@@ -18,6 +18,8 @@ public enum Invariant {
     BOUNDED_READ_IS_FRESH_ENOUGH("a bounded read sees every write acknowledged before its staleness bound"),
     READ_SEES_ITS_MINIMUM("a read with a minimum revision is served from a state that includes that revision"),
     WATCH_IS_WHOLE("a watch delivers every committed change of its keys exactly once, in log order"),
+    MESSAGES_ARRIVE_IN_ORDER(
+            "a subscriber receives only committed messages, without gaps and in the order of each publisher"),
     TTL_RUNS_IN_TRUE_TIME("a TTL counts down in true time, regardless of wall clock steps"),
     LINEARIZABLE("the history of each key is linearizable"),
     ANSWERED_IN_TIME("every call gets a response soon after its deadline, unless its worker is lost"),

@@ -135,7 +135,7 @@ public final class Captions {
         };
     }
 
-    /** Returns an empty string for a watch, which polls continuously. */
+    /** Returns an empty string for a watch or a subscriber, which poll continuously. */
     static String call(ClientRequest request) {
         if (request instanceof ClientRequest.Write(WriteRequest write)) {
             return switch (write.command()) {
@@ -144,7 +144,7 @@ public final class Captions {
                 default -> request.describe();
             };
         }
-        return request instanceof ClientRequest.Watch ? "" : request.describe();
+        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed ? "" : request.describe();
     }
 
     static Answer answer(ClientReply response) {

@@ -1,0 +1,153 @@
+package io.quorate.simulation.client;
+
+import java.security.NoSuchAlgorithmException;
+import java.security.MessageDigest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.Databases;
+import java.util.function.Function;
+import java.util.HexFormat;
+import io.quorate.core.redis.command.Interpreter;
+import io.quorate.core.redis.KeyspaceEvents;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.quorate.api.Record;
+import io.quorate.core.redis.Reply;
+import io.quorate.api.Revision;
+import io.quorate.core.redis.RunRequest;
+import java.util.stream.Stream;
+import io.quorate.core.redis.Unit;
+/**
+ * A Redis command, transaction or script, with a model of it that is independent of the core.
+ *
+ * @param key the client's key or channel
+ * @param token unique among all calls. A call stores or publishes it with every effect, which identifies it in the log
+ * @param watched the revision that a transaction requires of its key
+ */
+record RedisCall(Kind kind, int database, String key, String token, long ttlMillis, Revision watched) {
+
+    static final String TOKEN_PREFIX = "call:";
+
+    /** A rate limiter that also writes an undeclared key and publishes a message. */
+    private static final Bytes SOURCE = Bytes.utf8("""
+            local count = redis.call('INCR', KEYS[1])
+            if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
+            local previous = redis.call('SET', KEYS[1] .. ':' .. count % 2, ARGV[1], 'GET')
+            redis.call('PUBLISH', 'counts', ARGV[1])
+            return {count, previous}
+            """);
+
+    static final RunRequest.Script SCRIPT = new RunRequest.Script(sha1(SOURCE), Optional.of(SOURCE));
+
+    enum Kind {
+        GET,
+        SET,
+        /** SET with the option GET. */
+        SWAP,
+        /** SET with the option NX and a TTL. */
+        LOCK,
+        SCRIPT,
+        TRANSACTION,
+        PUBLISH,
+        FLUSH,
+        /** Changes the setting for keyspace notifications. */
+        CONFIGURE
+    }
+
+    /** A value and its expiry in log time. */
+    record Stored(String value, long expiresMillis) {}
+
+    /** What a call does, given the state before it. */
+    record Result(Reply reply, Map<Bytes, Stored> writes, boolean publishes) {
+        boolean hasEffect() {
+            return publishes || !writes.isEmpty();
+        }
+    }
+
+    Bytes storedKey() {
+        return Databases.stored(database, Bytes.utf8(key));
+    }
+
+    Unit unit() {
+        String ttl = Long.toString(ttlMillis);
+        return switch (kind) {
+            case GET -> Unit.of(command("GET", key));
+            case SET -> Unit.of(command("SET", key, token));
+            case SWAP -> Unit.of(command("SET", key, token, "GET"));
+            case LOCK -> Unit.of(command("SET", key, token, "NX", "PX", ttl));
+            case SCRIPT -> Unit.of(command("EVALSHA", SCRIPT.sha1().toString(), "1", key, token, ttl));
+            case TRANSACTION ->
+                new Unit(
+                        List.of(command("SET", key, token, "GET"), command("SET", key + ":copy", token)),
+                        true,
+                        Map.of(storedKey(), watched));
+            case PUBLISH -> Unit.of(command("PUBLISH", key, token));
+            case FLUSH -> Interpreter.FLUSH;
+            case CONFIGURE -> new KeyspaceEvents(ttlMillis % 2 == 0 ? "xE" : "", ttlMillis).toUnit();
+        };
+    }
+
+    /** @param state returns the unexpired record of a stored key */
+    Result expected(Function<Bytes, Optional<Record>> state, long logTimeMillis) {
+        Optional<Record> before = state.apply(storedKey());
+        Stored lasting = new Stored(token, Record.NEVER);
+        return switch (kind) {
+            case GET -> withoutEffect(value(before));
+            case SET -> new Result(Reply.OK, Map.of(storedKey(), lasting), false);
+            case SWAP -> new Result(value(before), Map.of(storedKey(), lasting), false);
+            case LOCK ->
+                before.isPresent()
+                        ? withoutEffect(Reply.NULL)
+                        : new Result(
+                                Reply.OK, Map.of(storedKey(), new Stored(token, logTimeMillis + ttlMillis)), false);
+            case SCRIPT -> {
+                long count = 1 + before.map(found -> Long.parseLong(text(found))).orElse(0L);
+                long expiresMillis = before.map(Record::expiresMillis).orElse(logTimeMillis + ttlMillis);
+                Bytes derived = related(Long.toString(count % 2));
+                yield new Result(
+                        new Reply.Array(List.of(new Reply.Int(count), value(state.apply(derived)))),
+                        Map.of(storedKey(), new Stored(Long.toString(count), expiresMillis), derived, lasting),
+                        true);
+            }
+            case TRANSACTION ->
+                before.map(Record::revision).orElse(Revision.NONE).equals(watched)
+                        ? new Result(
+                                new Reply.Array(List.of(value(before), Reply.OK)),
+                                Map.of(storedKey(), lasting, related("copy"), lasting),
+                                false)
+                        : withoutEffect(new Reply.NullArray());
+            case PUBLISH -> new Result(Reply.ZERO, Map.of(), true);
+            case FLUSH, CONFIGURE -> throw new IllegalStateException(kind + " concerns no single key");
+        };
+    }
+
+    private Bytes related(String suffix) {
+        return Databases.stored(database, Bytes.utf8(key + ":" + suffix));
+    }
+
+    private static Result withoutEffect(Reply reply) {
+        return new Result(reply, Map.of(), false);
+    }
+
+    private static Reply value(Optional<Record> record) {
+        return record.map(found -> Reply.bulk(text(found))).orElse(Reply.NULL);
+    }
+
+    static String text(Record record) {
+        return record.value().bytes().toString();
+    }
+
+    private static Arguments command(String... words) {
+        return new Arguments(Stream.of(words).map(Bytes::utf8).toList());
+    }
+
+    private static Bytes sha1(Bytes source) {
+        try {
+            return Bytes.utf8(
+                    HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(source.toArray())));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-1", e);
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package io.quorate.simulation.client;
+
+import java.util.ArrayList;
+import io.quorate.api.Bytes;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.simulation.cluster.Coverage;
+import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.machine.Invariant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.Map;
+import io.quorate.core.watch.MessageFeed;
+import io.quorate.core.cluster.Now;
+import java.util.Objects;
+import java.util.Optional;
+import io.quorate.api.Problem;
+import io.quorate.core.log.Publication;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.core.redis.Reply;
+import io.quorate.api.Revision;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import java.util.TreeMap;
+import io.quorate.simulation.machine.Violation;
+/**
+ * Simulated Redis connections. Each has one request in flight, and sends the calls that the leader did not reach again,
+ * as a worker does for a real connection. Retries are left to the production gateway.
+ */
+final class RedisConnections {
+
+    private static final int CONNECTIONS = 4;
+    private static final int MAX_VALUE_BYTES = 1_024;
+    private static final double SENDS = 0.5;
+
+    /** Long enough for several retries, and short enough that some requests time out. */
+    private static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
+
+    private static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+
+    private static final class Connection {
+        final SimulatedWorker worker;
+        final long processEpoch;
+        boolean isIdle = true;
+
+        /** Where the leaders say that the last message is. */
+        Optional<Publication.Predecessor> lastPublished = Optional.empty();
+
+        /** Where the last acknowledged message really is. */
+        Optional<MessageFeed.Delivery> lastMessage = Optional.empty();
+
+        Connection(SimulatedWorker worker) {
+            this.worker = worker;
+            this.processEpoch = worker.processEpoch();
+        }
+
+        boolean isOpen() {
+            return worker.processEpoch() == processEpoch;
+        }
+    }
+
+    private record Request(
+            Connection connection,
+            int partition,
+            List<RedisCall> calls,
+            long committedAtStart,
+            long sentNanos,
+            boolean faultFree) {}
+
+    private final SimulatedCluster cluster;
+    private final DurabilityCheck durability;
+    private final LongSupplier requestIds;
+    private final RedisWorkload workload;
+    private final RedisSubscriber subscriber;
+    private final List<RedisEffects> effects = new ArrayList<>();
+    private final List<Connection> connections = new ArrayList<>();
+    private final Map<Long, Request> inFlight = new TreeMap<>();
+
+    /** The calls that must never have an effect, with their partitions. */
+    private final Map<RedisCall, Integer> withoutEffect = new LinkedHashMap<>();
+
+    /** The flushes that were sent and not rejected. */
+    private int flushes;
+
+    RedisConnections(
+            SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, LongSupplier requestIds) {
+        this.cluster = cluster;
+        this.durability = durability;
+        this.requestIds = requestIds;
+        int partitions = cluster.topology().partitions();
+        for (int partition = 0; partition < partitions; partition++) {
+            effects.add(new RedisEffects(partition, invariants.committed(partition)));
+        }
+        this.workload = new RedisWorkload(cluster.time, invariants, partitions);
+        this.subscriber = new RedisSubscriber(cluster, effects, requestIds);
+    }
+
+    RedisSubscriber subscriber() {
+        return subscriber;
+    }
+
+    /** Sends pipelines on some idle connections, after replacing a lost connection by one to this worker. */
+    void operate(SimulatedWorker any, boolean faultFree) {
+        subscriber.maintain(any);
+        connections.removeIf(connection -> !connection.isOpen());
+        if (connections.size() < CONNECTIONS) {
+            connections.add(new Connection(any));
+        }
+        for (Connection connection : connections) {
+            if (connection.isIdle && cluster.time.chance(SENDS)) {
+                RedisWorkload.Pipeline pipeline = workload.next();
+                send(connection, pipeline.partition(), pipeline.calls(), faultFree);
+            }
+        }
+    }
+
+    private void send(Connection connection, int partition, List<RedisCall> calls, boolean faultFree) {
+        connection.isIdle = false;
+        flushes += has(calls, RedisCall.Kind.FLUSH) ? 1 : 0;
+        RunRequest run = new RunRequest(
+                partition,
+                effects.size(),
+                calls.getFirst().database(),
+                MAX_VALUE_BYTES,
+                calls.stream().anyMatch(call -> call.kind() != RedisCall.Kind.GET),
+                calls.stream().map(RedisCall::unit).toList(),
+                has(calls, RedisCall.Kind.SCRIPT) ? List.of(RedisCall.SCRIPT) : List.of(),
+                connection.lastPublished,
+                Optional.empty());
+        connection.lastMessage.ifPresent(last -> calls.forEach(call -> subscriber.expectAfter(call.token(), last)));
+        long committed = effects.get(partition).log().last();
+        long requestId = requestIds.getAsLong();
+        inFlight.put(requestId, new Request(connection, partition, calls, committed, cluster.time.nanos(), faultFree));
+        connection.worker.request(requestId, new ClientRequest.Run(run), TIMEOUT_NANOS);
+    }
+
+    private static boolean has(List<RedisCall> calls, RedisCall.Kind kind) {
+        return calls.stream().anyMatch(call -> call.kind() == kind);
+    }
+
+    void onResponse(long requestId, RunOutcome outcome) {
+        Request request = Objects.requireNonNull(inFlight.remove(requestId), "a Redis request has two responses");
+        request.connection().isIdle = true;
+        switch (outcome) {
+            case RunOutcome.Done done -> done(request, done);
+            case RunOutcome.NotServed _ -> {
+                requireFaults(request, outcome);
+                flushes -= has(request.calls(), RedisCall.Kind.FLUSH) ? 1 : 0;
+                request.calls().forEach(call -> withoutEffect.put(call, request.partition()));
+            }
+            case RunOutcome.Unknown _ -> {
+                requireFaults(request, outcome);
+                cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
+            }
+            case RunOutcome.ScriptMissing _ -> throw new IllegalStateException("the gateway sends missing scripts");
+        }
+    }
+
+    private void done(Request request, RunOutcome.Done done) {
+        Connection connection = request.connection();
+        int partition = request.partition();
+        RedisEffects committed = effects.get(partition);
+        if (!committed.mayHaveForgotten(request.committedAtStart(), committed.log().last())) {
+            checkReplies(request, done.replies());
+        }
+        if (done.isRetry()) {
+            cluster.coverage().record(Coverage.RareEvent.REDIS_RETRIED);
+        }
+        if (done.publishedIndex() > 0) {
+            connection.lastPublished = Optional.of(new Publication.Predecessor(partition, done.publishedIndex()));
+        }
+        List<RedisCall> rest = request.calls().subList(done.replies().size(), request.calls().size());
+        if (!rest.isEmpty()) {
+            cluster.coverage().record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
+            connection.isIdle = false;
+            cluster.time.after(1, () -> {
+                if (connection.isOpen()) {
+                    send(connection, partition, rest, request.faultFree());
+                }
+            });
+        }
+    }
+
+    private void checkReplies(Request request, List<Reply> replies) {
+        int partition = request.partition();
+        RedisEffects committed = effects.get(partition);
+        RedisReplies check = new RedisReplies(partition, committed, request.committedAtStart());
+        for (int i = 0; i < replies.size(); i++) {
+            RedisCall call = request.calls().get(i);
+            if (replies.get(i) instanceof Reply.Failure(String text)
+                    && text.startsWith(Problem.DISK_FULL.redisError())) {
+                requireFaults(request, text);
+                withoutEffect.put(call, partition);
+                continue;
+            }
+            check.check(call, replies.get(i));
+            committed
+                    .positionOf(call.token())
+                    .ifPresentOrElse(
+                            at -> applied(request, call, at.index()), () -> withoutEffect.put(call, partition));
+        }
+    }
+
+    private void applied(Request request, RedisCall call, long index) {
+        RedisEffects committed = effects.get(request.partition());
+        long term = committed.log().at(index).orElseThrow().term();
+        durability.acknowledged(request.partition(), new Revision(term, index));
+        if (call.kind() == RedisCall.Kind.PUBLISH || call.kind() == RedisCall.Kind.SCRIPT) {
+            Bytes token = Bytes.utf8(call.token());
+            request.connection().lastMessage = committed.messages().reversed().stream()
+                    .filter(message -> message.publication().message().equals(token))
+                    .findFirst();
+        }
+    }
+
+    private static void requireFaults(Request request, Object response) {
+        if (request.faultFree()) {
+            throw new Violation(
+                    Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(request.calls(), response));
+        }
+    }
+
+    /** Checks at the end of a run that no request hangs, and that no call had an effect that its reply denied. */
+    void check() {
+        for (Request request : inFlight.values()) {
+            if (request.connection().isOpen() && cluster.time.nanos() - request.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS) {
+                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + request.calls());
+            }
+        }
+        withoutEffect.forEach((call, partition) -> effects.get(partition)
+                .positionOf(call.token())
+                .ifPresent(at -> {
+                    throw new Violation(
+                            Invariant.REFUSED_IS_NOT_APPLIED,
+                            "partition %d: %s had no effect according to its reply, but is committed at %s"
+                                    .formatted(partition, call, at));
+                }));
+        int committed = effects.stream().mapToInt(RedisEffects::flushes).sum();
+        if (committed > flushes) {
+            throw new Violation(
+                    Invariant.REPEATED_IS_DONE_ONCE,
+                    "%d calls of FLUSHDB have flushed the database %d times".formatted(flushes, committed));
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.quorate.simulation.client;
+
+import java.util.ArrayList;
+import io.quorate.api.Bytes;
+import io.quorate.core.log.Change;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.core.redis.Databases;
+import java.util.HashMap;
+import java.util.HashSet;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.core.log.KeyRanges;
+import java.util.List;
+import java.util.Map;
+import io.quorate.core.watch.MessageFeed;
+import java.util.Optional;
+import io.quorate.core.log.Publication;
+import io.quorate.simulation.cluster.RunProfile;
+import java.util.Set;
+import io.quorate.simulation.machine.Violation;
+/** Finds the effects of Redis calls in one partition's committed log, and checks that no call has them twice. */
+final class RedisEffects {
+
+    /** The first change of a call. */
+    record Position(long index, int item) {
+        boolean isAfter(Position other) {
+            return index == other.index ? item > other.item : index > other.index;
+        }
+    }
+
+    private final int partition;
+    private final CommittedLog log;
+    private final Map<String, Position> positions = new HashMap<>();
+    private final List<MessageFeed.Delivery> messages = new ArrayList<>();
+    private long scanned;
+    private int flushes;
+
+    RedisEffects(int partition, CommittedLog log) {
+        this.partition = partition;
+        this.log = log;
+    }
+
+    CommittedLog log() {
+        return log;
+    }
+
+    Optional<Position> positionOf(String token) {
+        scan();
+        return Optional.ofNullable(positions.get(token));
+    }
+
+    /** Returns the committed messages in log order. */
+    List<MessageFeed.Delivery> messages() {
+        scan();
+        return messages;
+    }
+
+    /** Returns how often a database was flushed. */
+    int flushes() {
+        scan();
+        return flushes;
+    }
+
+    /**
+     * Whether slot records of the entry {@code from} may have expired by the entry {@code to}. A gateway retries only
+     * briefly, so a request is affected only if a leader started with its clock set forward.
+     */
+    boolean mayHaveForgotten(long from, long to) {
+        return log.logTime(to) - log.logTime(Math.max(1, from)) >= RunProfile.IDEMPOTENCY_MILLIS;
+    }
+
+    private void scan() {
+        while (scanned < log.last()) {
+            List<Change> changes = log.at(++scanned).orElseThrow().changes();
+            Set<String> published = new HashSet<>();
+            for (int item = 0; item < changes.size(); item++) {
+                switch (changes.get(item)) {
+                    case Change.Put put -> {
+                        checkMarker(put.key());
+                        found(RedisCall.text(put.record()), item, false);
+                    }
+                    case Change.Publish(Publication publication) -> {
+                        messages.add(new MessageFeed.Delivery(partition, scanned, publication));
+                        String token = publication.message().toString();
+                        found(token, item, !published.add(token));
+                    }
+                    case Change.Clear clear -> flushes += clear.keys().equals(KeyRanges.ALL) ? 0 : 1;
+                    default -> {}
+                }
+            }
+        }
+    }
+
+    private void found(String token, int item, boolean isRepeated) {
+        if (!token.startsWith(RedisCall.TOKEN_PREFIX)) {
+            return;
+        }
+        Position first = positions.putIfAbsent(token, new Position(scanned, item));
+        if (first != null && (isRepeated || first.index() < scanned) && !mayHaveForgotten(first.index(), scanned)) {
+            throw new Violation(
+                    Invariant.REPEATED_IS_DONE_ONCE,
+                    "partition %d: the Redis %s has effects in entry %d and again in entry %d"
+                            .formatted(partition, token, first.index(), scanned));
+        }
+    }
+
+    private void checkMarker(Bytes key) {
+        int database = Databases.of(key);
+        if (database > 0 && log.visible(Databases.prefix(database), scanned).isEmpty()) {
+            throw new Violation(
+                    Invariant.STATE_FOLLOWS_FROM_LOG,
+                    "partition %d: entry %d stores %s in a database without a marker"
+                            .formatted(partition, scanned, key));
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.quorate.simulation.client;
+
+import java.util.Arrays;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.simulation.cluster.Coverage;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.message.FeedRequest;
+import java.util.HashMap;
+import java.util.stream.IntStream;
+import io.quorate.simulation.machine.Invariant;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.Map;
+import io.quorate.core.watch.MessageFeed;
+import io.quorate.core.cluster.Now;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import java.util.TreeMap;
+import io.quorate.simulation.machine.Violation;
+/**
+ * A subscriber of all channels, on the production {@link MessageFeed}. It checks that it receives only committed
+ * messages, every message committed after its subscription exactly once, and each publisher's messages in order.
+ */
+final class RedisSubscriber {
+
+    private static final double RECONNECT_PROBABILITY = 0.004;
+    private static final long RETRY_NANOS = 100 * Now.NANOS_PER_MILLI;
+    private static final int END_POLLS = 150;
+
+    private record Poll(MessageFeed feed, FeedRequest request) {}
+
+    private final SimulatedCluster cluster;
+    private final List<RedisEffects> effects;
+    private final LongSupplier requestIds;
+    private final Map<Long, Poll> inFlight = new TreeMap<>();
+
+    /** For each token, the last message that was acknowledged to its connection before it was sent. */
+    private final Map<String, MessageFeed.Delivery> predecessors = new HashMap<>();
+
+    /** For each partition, the number of messages that were delivered or precede the subscription. */
+    private final int[] passed;
+
+    private @Nullable SimulatedWorker worker;
+    private long processEpoch;
+    private MessageFeed feed;
+    private long sync;
+
+    /** For each partition, the last committed entry when the subscription was acknowledged; empty until then. */
+    private List<Long> subscribedAfter = List.of();
+
+    RedisSubscriber(SimulatedCluster cluster, List<RedisEffects> effects, LongSupplier requestIds) {
+        this.cluster = cluster;
+        this.effects = effects;
+        this.requestIds = requestIds;
+        this.passed = new int[effects.size()];
+        this.feed = new MessageFeed(effects.size());
+    }
+
+    /** Notes that a message with this token must be delivered after an earlier one. */
+    void expectAfter(String token, MessageFeed.Delivery earlier) {
+        predecessors.put(token, earlier);
+    }
+
+    /** Subscribes again at this worker after a disconnect, and sometimes at random. */
+    void maintain(SimulatedWorker any) {
+        if (!isConnected() || cluster.time.chance(RECONNECT_PROBABILITY)) {
+            worker = any;
+            processEpoch = any.processEpoch();
+            feed = new MessageFeed(effects.size());
+            sync = feed.sync();
+            subscribedAfter = List.of();
+            poll();
+        }
+    }
+
+    private boolean isConnected() {
+        return worker != null && worker.processEpoch() == processEpoch && feed.gap().isEmpty();
+    }
+
+    private void poll() {
+        for (FeedRequest request : feed.nextRequests(nowMillis())) {
+            long requestId = requestIds.getAsLong();
+            inFlight.put(requestId, new Poll(feed, request));
+            Objects.requireNonNull(worker)
+                    .request(requestId, new ClientRequest.Feed(request), request.timeoutMillis() * Now.NANOS_PER_MILLI);
+        }
+    }
+
+    private long nowMillis() {
+        return Objects.requireNonNull(worker).now().monotonicNanos() / Now.NANOS_PER_MILLI;
+    }
+
+    void onResponse(long requestId, FeedOutcome outcome) {
+        Poll poll = inFlight.remove(requestId);
+        if (poll == null || poll.feed() != feed) {
+            return;
+        }
+        feed.onReply(poll.request(), outcome);
+        for (Optional<MessageFeed.Delivery> next = feed.next(); next.isPresent(); next = feed.next()) {
+            deliver(next.get());
+        }
+        if (subscribedAfter.isEmpty() && feed.synced(nowMillis()) >= sync) {
+            subscribedAfter = effects.stream().map(each -> each.log().last()).toList();
+            Arrays.setAll(passed, partition -> effects.get(partition).messages().size());
+        }
+        boolean hasFailed = outcome instanceof FeedOutcome.NotServed;
+        cluster.time.after(hasFailed ? RETRY_NANOS : 1, () -> {
+            if (poll.feed() == feed && isConnected()) {
+                if (hasFailed) {
+                    feed.retry();
+                }
+                poll();
+            }
+        });
+    }
+
+    private void deliver(MessageFeed.Delivery delivery) {
+        cluster.coverage().record(Coverage.RareEvent.MESSAGE_DELIVERED);
+        int partition = delivery.partition();
+        List<MessageFeed.Delivery> committed = effects.get(partition).messages();
+        if (committed.lastIndexOf(delivery) < 0) {
+            throw violation(delivery, "which is not committed");
+        }
+        if (!isOwed(delivery)) {
+            return;
+        }
+        Optional<MessageFeed.Delivery> expected = next(partition);
+        if (!expected.equals(Optional.of(delivery))) {
+            throw violation(delivery, "but the next message in the log is " + expected);
+        }
+        passed[partition]++;
+        MessageFeed.Delivery earlier =
+                predecessors.get(delivery.publication().message().toString());
+        if (earlier != null
+                && next(earlier.partition())
+                        .filter(undelivered -> undelivered.index() <= earlier.index())
+                        .isPresent()) {
+            throw violation(delivery, "before the publisher's earlier message " + earlier);
+        }
+    }
+
+    private boolean isOwed(MessageFeed.Delivery message) {
+        return !subscribedAfter.isEmpty() && message.index() > subscribedAfter.get(message.partition());
+    }
+
+    /** Returns the partition's first message that is owed and not delivered. */
+    private Optional<MessageFeed.Delivery> next(int partition) {
+        List<MessageFeed.Delivery> committed = effects.get(partition).messages();
+        return passed[partition] < committed.size() ? Optional.of(committed.get(passed[partition])) : Optional.empty();
+    }
+
+    private static Violation violation(MessageFeed.Delivery delivery, String why) {
+        return new Violation(
+                Invariant.MESSAGES_ARRIVE_IN_ORDER,
+                "partition %d: a subscriber received %s, %s".formatted(delivery.partition(), delivery, why));
+    }
+
+    /** Checks that, without faults, a connected subscriber receives every committed message. */
+    void awaitEnd() {
+        for (int attempt = 0; isConnected() && isBehind(); attempt++) {
+            if (attempt == END_POLLS) {
+                throw new Violation(
+                        Invariant.CALM_SUCCEEDS, "without faults, a subscriber is stuck at " + Arrays.toString(passed));
+            }
+            cluster.time.runUntil(cluster.time.nanos() + RETRY_NANOS);
+        }
+    }
+
+    private boolean isBehind() {
+        return subscribedAfter.isEmpty()
+                || IntStream.range(0, passed.length).anyMatch(partition -> next(partition).isPresent());
+    }
+}

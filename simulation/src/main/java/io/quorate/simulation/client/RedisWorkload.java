@@ -1,0 +1,93 @@
+package io.quorate.simulation.client;
+
+import java.util.ArrayList;
+import io.quorate.api.Bytes;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.core.redis.Databases;
+import java.util.List;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Record;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.api.Revision;
+import io.quorate.simulation.machine.Timeline;
+/** Generates Redis pipelines. They use few keys, so that most of them change a key twice and span several entries. */
+final class RedisWorkload {
+
+    private static final int MAX_CALLS = 6;
+    private static final int MAX_TTL_MILLIS = 3_000;
+    private static final double MESSAGES = 0.2;
+    private static final double FLUSHES = 0.01;
+    private static final double SETTINGS = 0.01;
+    private static final double WIDE = 0.01;
+
+    /** More keys than a leader loads at a time. */
+    private static final int ABSENT_KEYS = 70;
+
+    /** The keys of database 0 share this hash tag, which maps to another partition than database 1. */
+    private static final String HASH_TAG = "{redis}";
+
+    /** Calls for one partition and database. */
+    record Pipeline(int partition, List<RedisCall> calls) {}
+
+    private final Timeline time;
+    private final ReplicaChecks invariants;
+    private final int partitions;
+    private final Partitioning partitioning;
+    private long tokens;
+
+    RedisWorkload(Timeline time, ReplicaChecks invariants, int partitions) {
+        this.time = time;
+        this.invariants = invariants;
+        this.partitions = partitions;
+        this.partitioning = new Partitioning(partitions);
+    }
+
+    Pipeline next() {
+        if (time.chance(MESSAGES)) {
+            return new Pipeline(time.random().nextInt(partitions), List.of(call(RedisCall.Kind.PUBLISH, 0, "news")));
+        }
+        if (time.chance(FLUSHES)) {
+            return new Pipeline(partitionOf(1), List.of(call(RedisCall.Kind.FLUSH, 1, "")));
+        }
+        int database = time.random().nextInt(2);
+        if (time.chance(SETTINGS)) {
+            return new Pipeline(partitionOf(database), List.of(call(RedisCall.Kind.CONFIGURE, 0, "")));
+        }
+        List<RedisCall> calls = new ArrayList<>();
+        int absentKeys = time.chance(WIDE) ? ABSENT_KEYS : 0;
+        for (int i = 0; i < absentKeys; i++) {
+            calls.add(call(RedisCall.Kind.GET, database, "absent-" + i));
+        }
+        for (int i = time.random().nextInt(MAX_CALLS); i >= 0; i--) {
+            calls.add(anyCall(database));
+        }
+        return new Pipeline(partitionOf(database), calls);
+    }
+
+    private RedisCall anyCall(int database) {
+        return switch (time.random().nextInt(12)) {
+            case 0, 1 -> call(RedisCall.Kind.GET, database, "value");
+            case 2 -> call(RedisCall.Kind.GET, database, time.chance(0.5) ? "count" : "lock");
+            case 3 -> call(RedisCall.Kind.SET, database, "value");
+            case 4 -> call(RedisCall.Kind.SWAP, database, "value");
+            case 5, 6, 7 -> call(RedisCall.Kind.LOCK, database, "lock");
+            case 8, 9 -> call(RedisCall.Kind.SCRIPT, database, "count");
+            case 10 -> call(RedisCall.Kind.TRANSACTION, database, "value");
+            default -> call(RedisCall.Kind.PUBLISH, database, "news");
+        };
+    }
+
+    private RedisCall call(RedisCall.Kind kind, int database, String name) {
+        String key = database == 0 ? HASH_TAG + name : name;
+        CommittedLog log = invariants.committed(partitionOf(database));
+        Revision watched = log.visible(Databases.stored(database, Bytes.utf8(key)), log.last())
+                .map(Record::revision)
+                .orElse(Revision.NONE);
+        long ttlMillis = 1L + time.random().nextInt(MAX_TTL_MILLIS);
+        return new RedisCall(kind, database, key, RedisCall.TOKEN_PREFIX + ++tokens, ttlMillis, watched);
+    }
+
+    private int partitionOf(int database) {
+        return partitioning.of(database == 0 ? Bytes.utf8(HASH_TAG) : Databases.prefix(database));
+    }
+}
