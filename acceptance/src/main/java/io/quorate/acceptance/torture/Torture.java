@@ -1,6 +1,5 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.torture.client.ScriptCounters;
 import io.quorate.acceptance.torture.client.Availability;
 import io.quorate.acceptance.torture.client.ClientWorkload;
 import io.quorate.acceptance.torture.client.FinalCheck;
@@ -8,6 +7,7 @@ import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.client.KvClient;
+import io.quorate.acceptance.torture.client.ScriptCounters;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
@@ -96,8 +96,9 @@ final class Torture {
                     new FaultInjector(cluster, view, environment.network(), environment.smallDisk(), violations);
             scheduler = new FaultScheduler(
                     faults, enabledFaults(environment), view, workload, availability, violations, events);
-            try (workload; counters) {
- counters.start();
+            try (workload;
+                    counters) {
+                counters.start();
                 workload.start(plan.seed(), plan.clients());
                 Optional<Thread> modeSwitcher = cluster.secure()
                         .map(run -> Thread.ofVirtual()

@@ -1,11 +1,11 @@
 package io.quorate.simulation.check;
 
-import io.quorate.core.log.IdempotencyIds;
-import io.quorate.core.log.KeyRanges;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.SessionStateCodecV1;

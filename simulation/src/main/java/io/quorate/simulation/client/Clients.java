@@ -1,8 +1,5 @@
 package io.quorate.simulation.client;
 
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.message.FeedOutcome;
-import io.quorate.core.redis.RunOutcome;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
@@ -12,9 +9,12 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.FeedOutcome;
+import io.quorate.core.redis.RunOutcome;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -93,7 +93,9 @@ public final class Clients {
         Timeline time = cluster.time;
         SimulatedWorker worker = up.get();
         watches.maintain(worker);
-        if (cluster.hasRedisClients() && worker.core().orElseThrow().level() >= FeatureLevel.V0_3 && time.chance(REDIS)) {
+        if (cluster.hasRedisClients()
+                && worker.core().orElseThrow().level() >= FeatureLevel.V0_3
+                && time.chance(REDIS)) {
             operations++;
             redis.operate(worker, faultFree);
             return;

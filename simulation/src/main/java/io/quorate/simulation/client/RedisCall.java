@@ -1,23 +1,24 @@
 package io.quorate.simulation.client;
 
-import java.security.NoSuchAlgorithmException;
-import java.security.MessageDigest;
-import io.quorate.core.redis.Arguments;
 import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Databases;
-import java.util.function.Function;
-import java.util.HexFormat;
-import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.Interpreter;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.quorate.api.Record;
-import io.quorate.core.redis.Reply;
-import io.quorate.api.Revision;
-import io.quorate.core.redis.RunRequest;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.quorate.core.redis.Unit;
+
 /**
  * A Redis command, transaction or script, with a model of it that is independent of the core.
  *
@@ -102,7 +103,8 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
                         : new Result(
                                 Reply.OK, Map.of(storedKey(), new Stored(token, logTimeMillis + ttlMillis)), false);
             case SCRIPT -> {
-                long count = 1 + before.map(found -> Long.parseLong(text(found))).orElse(0L);
+                long count =
+                        1 + before.map(found -> Long.parseLong(text(found))).orElse(0L);
                 long expiresMillis = before.map(Record::expiresMillis).orElse(logTimeMillis + ttlMillis);
                 Bytes derived = related(Long.toString(count % 2));
                 yield new Result(

@@ -1,30 +1,31 @@
 package io.quorate.simulation.client;
 
-import java.util.ArrayList;
 import io.quorate.api.Bytes;
-import io.quorate.core.message.ClientRequest;
-import io.quorate.simulation.cluster.Coverage;
-import io.quorate.simulation.check.DurabilityCheck;
-import io.quorate.simulation.machine.Invariant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.Map;
-import io.quorate.core.watch.MessageFeed;
-import io.quorate.core.cluster.Now;
-import java.util.Objects;
-import java.util.Optional;
 import io.quorate.api.Problem;
-import io.quorate.core.log.Publication;
-import io.quorate.simulation.check.ReplicaChecks;
-import io.quorate.core.redis.Reply;
 import io.quorate.api.Revision;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Publication;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
+import io.quorate.core.watch.MessageFeed;
+import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import java.util.TreeMap;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
 /**
  * Simulated Redis connections. Each has one request in flight, and sends the calls that the leader did not reach again,
  * as a worker does for a real connection. Retries are left to the production gateway.
@@ -162,7 +163,8 @@ final class RedisConnections {
         Connection connection = request.connection();
         int partition = request.partition();
         RedisEffects committed = effects.get(partition);
-        if (!committed.mayHaveForgotten(request.committedAtStart(), committed.log().last())) {
+        if (!committed.mayHaveForgotten(
+                request.committedAtStart(), committed.log().last())) {
             checkReplies(request, done.replies());
         }
         if (done.isRetry()) {
@@ -171,7 +173,8 @@ final class RedisConnections {
         if (done.publishedIndex() > 0) {
             connection.lastPublished = Optional.of(new Publication.Predecessor(partition, done.publishedIndex()));
         }
-        List<RedisCall> rest = request.calls().subList(done.replies().size(), request.calls().size());
+        List<RedisCall> rest =
+                request.calls().subList(done.replies().size(), request.calls().size());
         if (!rest.isEmpty()) {
             cluster.coverage().record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
             connection.isIdle = false;
@@ -225,7 +228,8 @@ final class RedisConnections {
     /** Checks at the end of a run that no request hangs, and that no call had an effect that its reply denied. */
     void check() {
         for (Request request : inFlight.values()) {
-            if (request.connection().isOpen() && cluster.time.nanos() - request.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS) {
+            if (request.connection().isOpen()
+                    && cluster.time.nanos() - request.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS) {
                 throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + request.calls());
             }
         }

@@ -1,22 +1,23 @@
 package io.quorate.simulation.client;
 
-import java.util.ArrayList;
 import io.quorate.api.Bytes;
 import io.quorate.core.log.Change;
-import io.quorate.simulation.check.CommittedLog;
+import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.watch.MessageFeed;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.simulation.cluster.RunProfile;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Violation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import io.quorate.simulation.machine.Invariant;
-import io.quorate.core.log.KeyRanges;
 import java.util.List;
 import java.util.Map;
-import io.quorate.core.watch.MessageFeed;
 import java.util.Optional;
-import io.quorate.core.log.Publication;
-import io.quorate.simulation.cluster.RunProfile;
 import java.util.Set;
-import io.quorate.simulation.machine.Violation;
+
 /** Finds the effects of Redis calls in one partition's committed log, and checks that no call has them twice. */
 final class RedisEffects {
 

@@ -1,19 +1,20 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.log.Change;
-import io.quorate.simulation.check.CommittedLog;
-import io.quorate.core.log.Entry;
-import java.util.HashMap;
-import io.quorate.core.log.IdempotencyIds;
-import io.quorate.simulation.machine.Invariant;
-import java.util.Map;
-import io.quorate.core.log.Publication;
 import io.quorate.api.Record;
-import io.quorate.core.redis.Reply;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
+import io.quorate.core.redis.Reply;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * Checks the replies to one Redis request against the committed log.
  *

@@ -1,25 +1,26 @@
 package io.quorate.simulation.client;
 
-import java.util.Arrays;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.simulation.cluster.Coverage;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import io.quorate.simulation.machine.Invariant;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.Map;
 import io.quorate.core.watch.MessageFeed;
-import io.quorate.core.cluster.Now;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import java.util.TreeMap;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A subscriber of all channels, on the production {@link MessageFeed}. It checks that it receives only committed
  * messages, every message committed after its subscription exactly once, and each publisher's messages in order.
@@ -77,7 +78,9 @@ final class RedisSubscriber {
     }
 
     private boolean isConnected() {
-        return worker != null && worker.processEpoch() == processEpoch && feed.gap().isEmpty();
+        return worker != null
+                && worker.processEpoch() == processEpoch
+                && feed.gap().isEmpty();
     }
 
     private void poll() {
@@ -171,6 +174,7 @@ final class RedisSubscriber {
 
     private boolean isBehind() {
         return subscribedAfter.isEmpty()
-                || IntStream.range(0, passed.length).anyMatch(partition -> next(partition).isPresent());
+                || IntStream.range(0, passed.length)
+                        .anyMatch(partition -> next(partition).isPresent());
     }
 }

@@ -1,15 +1,16 @@
 package io.quorate.simulation.client;
 
-import java.util.ArrayList;
 import io.quorate.api.Bytes;
-import io.quorate.simulation.check.CommittedLog;
-import io.quorate.core.redis.Databases;
-import java.util.List;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
-import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.api.Revision;
+import io.quorate.core.redis.Databases;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.machine.Timeline;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Generates Redis pipelines. They use few keys, so that most of them change a key twice and span several entries. */
 final class RedisWorkload {
 

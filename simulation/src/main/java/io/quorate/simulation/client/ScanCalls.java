@@ -1,6 +1,5 @@
 package io.quorate.simulation.client;
 
-import io.quorate.core.redis.Databases;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ReadOutcome;
@@ -10,6 +9,7 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Databases;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Coverage;

@@ -1,13 +1,14 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.log.Space;
 import io.quorate.core.redis.CommandException;
-import io.quorate.lua.LuaEngine;
-import java.util.Optional;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.core.log.Space;
+import io.quorate.lua.LuaEngine;
+import java.util.Optional;
+
 /** Gives one process of a worker the production Lua engine, and a store that often cannot be read at once. */
 final class SimulatedRedis implements RedisEnvironment {
 

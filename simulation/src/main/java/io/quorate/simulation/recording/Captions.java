@@ -144,7 +144,9 @@ public final class Captions {
                 default -> request.describe();
             };
         }
-        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed ? "" : request.describe();
+        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed
+                ? ""
+                : request.describe();
     }
 
     static Answer answer(ClientReply response) {

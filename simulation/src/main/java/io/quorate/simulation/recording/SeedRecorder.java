@@ -43,7 +43,8 @@ public final class SeedRecorder {
         recorder.accept(event);
         switch (event) {
             case Event.RequestReceived(long requestId, String worker, ClientRequest request)
-            when !(request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed) && recorder.concerns(request) ->
+            when !(request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed)
+                    && recorder.concerns(request) ->
                 calls.put(requestId, recording.call(worker, Captions.call(request)));
             case Event.ResponseSent replied ->
                 Optional.ofNullable(calls.remove(replied.requestId()))

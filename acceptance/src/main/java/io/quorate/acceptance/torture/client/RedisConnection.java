@@ -1,16 +1,16 @@
 package io.quorate.acceptance.torture.client;
 
-import java.time.Duration;
-import java.io.IOException;
-import java.util.Optional;
 import io.quorate.acceptance.torture.cluster.SecureRun;
-import java.nio.charset.StandardCharsets;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import java.io.BufferedReader;
 import java.io.EOFException;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
 
 /** A minimal Redis client, for replies that have one line of content. */
 final class RedisConnection implements AutoCloseable {
@@ -28,7 +28,8 @@ final class RedisConnection implements AutoCloseable {
     static RedisConnection open(TorturedCluster cluster, String worker, int database, Duration timeout)
             throws IOException {
         Optional<SecureRun> secure = cluster.secure();
-        Socket socket = secure.isPresent() ? secure.get().tls().getSocketFactory().createSocket() : new Socket();
+        Socket socket =
+                secure.isPresent() ? secure.get().tls().getSocketFactory().createSocket() : new Socket();
         try {
             InetSocketAddress address = cluster.redisAddress(worker);
             socket.connect(address, CONNECT_TIMEOUT_MILLIS);
@@ -55,7 +56,11 @@ final class RedisConnection implements AutoCloseable {
     void send(int times, String... words) throws IOException {
         StringBuilder command = new StringBuilder("*" + words.length + "\r\n");
         for (String word : words) {
-            command.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+            command.append('$')
+                    .append(word.length())
+                    .append("\r\n")
+                    .append(word)
+                    .append("\r\n");
         }
         socket.getOutputStream().write(command.toString().repeat(times).getBytes(StandardCharsets.UTF_8));
     }

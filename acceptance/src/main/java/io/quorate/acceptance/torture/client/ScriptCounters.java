@@ -1,20 +1,20 @@
 package io.quorate.acceptance.torture.client;
 
-import java.time.Duration;
-import java.io.IOException;
-import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.quorate.cli.Pause;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import java.util.TreeMap;
 import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.api.Bytes;
+import io.quorate.cli.Pause;
+import io.quorate.core.redis.Databases;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -97,7 +97,7 @@ public final class ScriptCounters implements AutoCloseable {
     private void increment(RedisConnection connection, Counter counter) throws IOException {
         for (int turn = 0; !stopped; turn++) {
             long sentNanos = System.nanoTime();
-            counter.unknown = 1 + turn % MAX_PIPELINE;
+            counter.unknown = 1L + turn % MAX_PIPELINE;
             connection.send((int) counter.unknown, "EVAL", INCREMENT, "1", counter.key);
             for (; counter.unknown > 0; counter.unknown--) {
                 String reply = connection.read();

@@ -86,13 +86,12 @@ public final class SecureRun {
 
     /** Configures a client to trust the CA and to authenticate as the administrator. */
     public HttpClient.Builder authenticated(HttpClient.Builder client) {
-        return client.sslContext(tls())
-                .authenticator(new Authenticator() {
-                    @Override
-                    protected PasswordAuthentication getPasswordAuthentication() {
-                        return new PasswordAuthentication(USER, PASSWORD.toCharArray());
-                    }
-                });
+        return client.sslContext(tls()).authenticator(new Authenticator() {
+            @Override
+            protected PasswordAuthentication getPasswordAuthentication() {
+                return new PasswordAuthentication(USER, PASSWORD.toCharArray());
+            }
+        });
     }
 
     /** Steps through the security modes under load, spread evenly over the given duration. */

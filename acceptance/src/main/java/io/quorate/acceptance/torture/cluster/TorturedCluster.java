@@ -1,14 +1,14 @@
 package io.quorate.acceptance.torture.cluster;
 
-import java.time.Duration;
-import java.net.InetSocketAddress;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.cli.cluster.ChildCommand;
 import io.quorate.cli.cluster.NodePlan;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
