@@ -52,7 +52,9 @@ class MixedReleasesIT {
 
     /** Commands that need the feature level of release 0.3.0. */
     private static final List<String> NEW_REDIS_COMMANDS =
-            List.of("EVAL return(1) 0", "PUBLISH news hello", "SELECT 1", "SUBSCRIBE news");
+            List.of("EVAL return(1) 0", "PUBLISH news hello", "SUBSCRIBE news");
+
+    private static final String AWAITS_UPGRADE = "is available once every node has been upgraded";
 
     private static final String CURL =
             "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-all-errors -X POST";
@@ -159,14 +161,15 @@ class MixedReleasesIT {
                 redisClients.stream().map(RedisStringLoad::reconnections).toList();
         try (Jedis redis = RedisStringLoad.connect(parts, "w1")) {
             for (String command : NEW_REDIS_COMMANDS) {
-                assertThatThrownBy(() -> send(redis, command), command)
-                        .hasMessageContaining("is available once every node has been upgraded");
+                assertThatThrownBy(() -> send(redis, command), command).hasMessageContaining(AWAITS_UPGRADE);
             }
+            // After a failed SELECT, the connection accepts no command on keys until a SELECT succeeds.
+            assertThatThrownBy(() -> redis.select(1)).hasMessageContaining(AWAITS_UPGRADE);
             finishUpgrade(parts, present);
             await("the worker learns the feature level")
                     .atMost(TIMEOUT)
                     .ignoreException(JedisDataException.class)
-                    .until(() -> redis.eval("return 1").equals(1L));
+                    .until(() -> redis.select(1).equals("OK"));
             NEW_REDIS_COMMANDS.forEach(command -> send(redis, command));
         }
         awaitRedisRounds();
