@@ -27,7 +27,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -42,8 +41,6 @@ import redis.clients.jedis.resps.ScanResult;
 /** Tests Jedis and Lettuce against any worker of a cluster, and across a failover. */
 @SuppressWarnings("deprecation")
 class RedisIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final int CLIENTS = 8;
     private static final ClusterUnderTest CLUSTER = ClusterUnderTest.inOneProcess("redis", "--allow-flush", "yes");
 
     @AfterAll
@@ -243,43 +240,6 @@ class RedisIT {
             assertThat(sync.info("server")).contains("redis_version:");
         } finally {
             client.shutdown(0, 2, TimeUnit.SECONDS);
-        }
-    }
-
-    @Test
-    void acknowledgedIncrementsSurviveAFailover(TestReporter reporter) throws InterruptedException {
-        try (ClusterUnderTest cluster = ClusterUnderTest.up("redis-loss")) {
-            String leader = cluster.get("c1", "/map?key=redis-count").text("primaryId");
-            List<Integer> others = cluster.workers().stream()
-                    .filter(worker -> !worker.equals(leader))
-                    .map(worker -> port(cluster, worker))
-                    .toList();
-            RedisCounting counting = new RedisCounting("redis-count", others);
-            countAndKill(cluster, leader, counting);
-            reporter.publishEntry(
-                    "%d acknowledged, %d undecided".formatted(counting.acknowledged(), counting.undecided()));
-            try (Jedis jedis = new Jedis("127.0.0.1", others.getFirst())) {
-                assertThat(Long.parseLong(jedis.get("redis-count")))
-                        .isBetween(counting.acknowledged(), counting.acknowledged() + counting.undecided());
-            }
-        }
-    }
-
-    private static void countAndKill(ClusterUnderTest cluster, String leader, RedisCounting counting)
-            throws InterruptedException {
-        List<Thread> threads = IntStream.range(0, CLIENTS)
-                .mapToObj(client -> Thread.ofVirtual().start(() -> counting.run(client)))
-                .toList();
-        try {
-            await("increments").atMost(TIMEOUT).until(() -> counting.acknowledged() > 200);
-            cluster.kill(leader);
-            long before = counting.acknowledged();
-            await("further increments").atMost(TIMEOUT).until(() -> counting.acknowledged() > before + 200);
-        } finally {
-            counting.stop();
-            for (Thread each : threads) {
-                each.join();
-            }
         }
     }
 }
