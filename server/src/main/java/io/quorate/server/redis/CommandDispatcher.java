@@ -104,7 +104,7 @@ final class CommandDispatcher {
                 throw notAllowed(name);
             }
             spec.get().checkKeys(arguments, client.database());
-            if (family == CommandFamily.SCRIPT || family == CommandFamily.PUBSUB) {
+            if (!cluster.isUpgraded() && CommandTable.needsUpgrade(spec.get())) {
                 cluster.requireUpgraded(name);
             }
             dispatch(family, bytes, spec.get(), arguments);

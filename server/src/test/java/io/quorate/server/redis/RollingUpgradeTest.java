@@ -47,7 +47,16 @@ class RollingUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SELECT 1", "EVAL 'return 1' 0", "PUBLISH c m", "CONFIG SET notify-keyspace-events Ex"})
+    @ValueSource(
+            strings = {
+                "SELECT 1",
+                "SETBIT k 7 1",
+                "RENAME k k",
+                "OBJECT ENCODING k",
+                "EVAL 'return 1' 0",
+                "PUBLISH c m",
+                "CONFIG SET notify-keyspace-events Ex"
+            })
     void aNewCommandWaitsForTheUpgrade(String command) {
         assertThat(connection.call(command)).startsWith("-TRYAGAIN ").contains("once every node has been upgraded");
     }

@@ -1,5 +1,6 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.redis.command.CommandFamily;
 import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.core.redis.command.LeaderCommand;
 import io.quorate.core.redis.command.LeaderCommands;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -15,7 +17,21 @@ public final class CommandTable {
 
     private static final Map<String, CommandSpec<Preparation>> BY_NAME = byName();
 
+    /** The commands on keys of release 0.2.0. Only these run by compare-and-set during a rolling upgrade. */
+    private static final Set<String> BEFORE_UPGRADE = Set.of(
+            ("APPEND DECR DECRBY DEL EXISTS EXPIRE EXPIREAT EXPIRETIME GET GETDEL GETEX GETRANGE GETSET INCR INCRBY"
+                            + " INCRBYFLOAT MGET MSET MSETNX PERSIST PEXPIRE PEXPIREAT PEXPIRETIME PSETEX PTTL SET SETEX SETNX"
+                            + " SETRANGE STRLEN TOUCH TTL TYPE UNLINK WATCH")
+                    .split(" "));
+
     private CommandTable() {}
+
+    /** Whether the command requires feature level 4. */
+    public static boolean needsUpgrade(CommandSpec<?> spec) {
+        return spec.family() == CommandFamily.SCRIPT
+                || spec.family() == CommandFamily.PUBSUB
+                || (spec.firstKey() > 0 && !BEFORE_UPGRADE.contains(spec.name()));
+    }
 
     /** A gateway's row replaces the leader's row of the same name. */
     private static Map<String, CommandSpec<Preparation>> byName() {
