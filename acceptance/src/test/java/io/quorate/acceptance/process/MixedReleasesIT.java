@@ -52,7 +52,7 @@ class MixedReleasesIT {
 
     /** Commands that need the feature level of release 0.3.0. */
     private static final List<String> NEW_REDIS_COMMANDS =
-            List.of("EVAL return(1) 0", "PUBLISH news hello", "SUBSCRIBE news");
+            List.of("EVAL return(1) 0", "PUBLISH news hello", "SETBIT bits 7 1", "SUBSCRIBE news");
 
     private static final String AWAITS_UPGRADE = "is available once every node has been upgraded";
 
