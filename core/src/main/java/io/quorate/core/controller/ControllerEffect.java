@@ -15,7 +15,7 @@ public sealed interface ControllerEffect {
     record Propose(long proposal, Bytes command) implements ControllerEffect {}
 
     /** Sends directives to a worker. They may be dropped if it is disconnected. */
-    record SendOrders(String worker, Message.Directives orders) implements ControllerEffect {}
+    record SendDirectives(String worker, Message.Directives directives) implements ControllerEffect {}
 
     /** Sends the partition map to workers. It may be dropped for disconnected ones. */
     record SendMap(List<String> workers, ClusterMap map) implements ControllerEffect {
@@ -33,7 +33,7 @@ public sealed interface ControllerEffect {
         }
     }
 
-    record HeartbeatReply(long requestId, HeartbeatResponse answer) implements ControllerEffect {}
+    record HeartbeatReply(long requestId, HeartbeatResponse reply) implements ControllerEffect {}
 
     /** Replies to an admin request. The problem is empty on success. */
     record AdminReply(long requestId, Optional<String> problem) implements ControllerEffect {}

@@ -22,7 +22,8 @@ final class DirectiveOutbox {
         directives.forEach((worker, all) -> {
             for (int from = 0; from < all.size(); from += MAX_DIRECTIVES_PER_MESSAGE) {
                 int to = Math.min(all.size(), from + MAX_DIRECTIVES_PER_MESSAGE);
-                effects.accept(new ControllerEffect.SendOrders(worker, new Message.Directives(all.subList(from, to))));
+                effects.accept(
+                        new ControllerEffect.SendDirectives(worker, new Message.Directives(all.subList(from, to))));
             }
         });
         directives.clear();

@@ -227,8 +227,8 @@ final class TestCluster {
                 hanging.add(propose);
                 commitHanging();
             }
-            case ControllerEffect.SendOrders send ->
-                send.orders().directives().forEach(order -> deliver(send.worker(), order));
+            case ControllerEffect.SendDirectives send ->
+                send.directives().directives().forEach(order -> deliver(send.worker(), order));
             case ControllerEffect.SendMap send ->
                 send.workers().forEach(id -> worker(id).mapVersion = send.map().version());
             case ControllerEffect.RequestHeartbeats call ->
@@ -236,7 +236,7 @@ final class TestCluster {
                         .map(this::worker)
                         .filter(FakeWorker::isReachable)
                         .forEach(this::heartbeat);
-            case ControllerEffect.HeartbeatReply response -> responses.put(response.requestId(), response.answer());
+            case ControllerEffect.HeartbeatReply response -> responses.put(response.requestId(), response.reply());
             case ControllerEffect.AdminReply response -> adminReplies.put(response.requestId(), response.problem());
             case ControllerEffect.Connect connect -> connect.workers().keySet().forEach(this::connect);
             case ControllerEffect.SettingsConflict contradiction -> logLines.add(contradiction.line());

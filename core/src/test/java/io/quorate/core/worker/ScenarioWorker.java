@@ -239,10 +239,10 @@ final class ScenarioWorker {
             case Effect.SendRequest send ->
                 send(send.worker(), new Message.ReplicationRequests(List.of(send.request())));
             case Effect.SendReply send -> send(send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
-            case Effect.ReplyToController response -> responses.add(text(response.answer()));
+            case Effect.ReplyToController response -> responses.add(text(response.reply()));
             case Effect.SendForward forward -> send(forward.worker(), new Message.Forward(forward.request()));
             case Effect.SendForwardReply reply -> send(reply.worker(), new Message.ForwardReply(reply.reply()));
-            case Effect.Respond done -> cluster.answered(done.requestId(), done.answer());
+            case Effect.Respond done -> cluster.answered(done.requestId(), done.reply());
             case Effect.Load load -> load(load);
             case Effect.Scan scan -> scan(scan);
             case Effect.ReportNow _ -> {}

@@ -73,9 +73,9 @@ final class FakeConnection implements Subscriber.Output {
 
     FakeConnection(FakeKeyspace cluster, RedisSettings settings, ClientRegistry registry) {
         this.cluster = cluster;
-        ScanPositions positions = new ScanPositions(System::nanoTime, (address, cursor, whenAnswered) -> {
+        ScanPositions positions = new ScanPositions(System::nanoTime, (address, cursor, callback) -> {
             fetchedCursors.add(address);
-            whenAnswered.accept(new PositionSource.Result.Known(positionElsewhere));
+            callback.accept(new PositionSource.Result.Known(positionElsewhere));
         });
         client = new ClientState(
                 registry.next(),

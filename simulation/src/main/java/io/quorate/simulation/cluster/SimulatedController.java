@@ -208,13 +208,13 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     private void execute(ControllerEffect effect) {
         switch (effect) {
             case ControllerEffect.Propose propose -> group.propose(this, propose.proposal(), propose.command());
-            case ControllerEffect.SendOrders send -> cluster.network.send(id, send.worker(), send.orders());
+            case ControllerEffect.SendDirectives send -> cluster.network.send(id, send.worker(), send.directives());
             case ControllerEffect.SendMap send ->
                 send.workers().forEach(worker -> cluster.network.send(id, worker, new Message.MapChanged(send.map())));
             case ControllerEffect.HeartbeatReply response -> {
                 Consumer<HeartbeatResponse> waiting = heartbeats.remove(response.requestId());
                 if (waiting != null) {
-                    waiting.accept(response.answer());
+                    waiting.accept(response.reply());
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);

@@ -418,17 +418,17 @@ public final class SimulatedWorker {
             case Effect.SendReply send ->
                 cluster.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
             case Effect.ReplyToController response -> {
-                cluster.coverage().onDirectiveReply(response.answer());
+                cluster.coverage().onDirectiveReply(response.reply());
                 cluster.network.send(
-                        id, response.controller(), new Message.DirectiveReplies(List.of(response.answer())));
+                        id, response.controller(), new Message.DirectiveReplies(List.of(response.reply())));
             }
             case Effect.SendForward forward ->
                 cluster.network.send(id, forward.worker(), new Message.Forward(forward.request()));
             case Effect.SendForwardReply reply ->
                 cluster.network.send(id, reply.worker(), new Message.ForwardReply(reply.reply()));
             case Effect.Respond done -> {
-                time.publish(new Event.ResponseSent(done.requestId(), done.answer()));
-                cluster.observer().onResponse(done.requestId(), done.answer());
+                time.publish(new Event.ResponseSent(done.requestId(), done.reply()));
+                cluster.observer().onResponse(done.requestId(), done.reply());
             }
             case Effect.Load load -> store.load(load);
             case Effect.Scan scan -> store.scan(scan);

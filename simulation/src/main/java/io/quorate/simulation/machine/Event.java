@@ -16,7 +16,7 @@ public sealed interface Event {
                 Optional.of("client: call %d, %s at %s"
                         .formatted(received.requestId(), received.request(), received.worker()));
             case ResponseSent response ->
-                Optional.of("client: call " + response.requestId() + " is " + response.answer());
+                Optional.of("client: call " + response.requestId() + " is " + response.reply());
             case FaultInjected injected ->
                 Optional.of("fault %d: %s%s"
                         .formatted(
@@ -45,7 +45,7 @@ public sealed interface Event {
 
     record RequestReceived(long requestId, String worker, ClientRequest request) implements Event {}
 
-    record ResponseSent(long requestId, ClientReply answer) implements Event {}
+    record ResponseSent(long requestId, ClientReply reply) implements Event {}
 
     /** A planned fault is injected into a worker, or into the whole cluster. */
     record FaultInjected(int number, String kind, Optional<String> worker) implements Event {}

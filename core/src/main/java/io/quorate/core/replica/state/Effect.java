@@ -32,7 +32,7 @@ public sealed interface Effect {
     record SendReply(String worker, Replication.Reply reply) implements Effect {}
 
     /** Reply to a directive on the inbound connection from the controller. */
-    record ReplyToController(String controller, DirectiveReply answer) implements Effect {}
+    record ReplyToController(String controller, DirectiveReply reply) implements Effect {}
 
     /** Forward a client request to another worker. */
     record SendForward(String worker, ForwardedRequest request) implements Effect {}
@@ -41,7 +41,7 @@ public sealed interface Effect {
     record SendForwardReply(String worker, ForwardedReply reply) implements Effect {}
 
     /** Respond to a client of this worker. */
-    record Respond(long requestId, ClientReply answer) implements Effect {}
+    record Respond(long requestId, ClientReply reply) implements Effect {}
 
     /** Read the key from the store on the pool, then call {@code WorkerCore.loaded}. */
     record Load(int partition, long load, Space space, Bytes key) implements Effect {}

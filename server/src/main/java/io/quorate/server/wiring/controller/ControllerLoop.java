@@ -162,15 +162,14 @@ final class ControllerLoop {
     private void execute(ControllerEffect effect) {
         switch (effect) {
             case ControllerEffect.Propose propose -> propose(propose);
-            case ControllerEffect.SendOrders send -> send(send.worker(), send.orders());
+            case ControllerEffect.SendDirectives send -> send(send.worker(), send.directives());
             case ControllerEffect.SendMap send -> {
                 Bytes map = MessageCodecV1.encode(new Message.MapChanged(send.map()));
                 send.workers().forEach(worker -> send(worker, map));
             }
             case ControllerEffect.RequestHeartbeats request ->
                 request.workers().forEach(worker -> send(worker, controllers.get()));
-            case ControllerEffect.HeartbeatReply reply ->
-                complete(heartbeats.remove(reply.requestId()), reply.answer());
+            case ControllerEffect.HeartbeatReply reply -> complete(heartbeats.remove(reply.requestId()), reply.reply());
             case ControllerEffect.AdminReply reply ->
                 complete(adminRequests.remove(reply.requestId()), reply.problem());
             case ControllerEffect.Connect connect -> connect(connect);

@@ -26,7 +26,7 @@ final class ClientServers {
     private final WorkerHttp http;
     private final Optional<WorkerRedis> redis;
     private final ScanPositionClient positions;
-    private final LocalWorkerService door;
+    private final LocalWorkerService service;
     private final PubSubMetrics pubSub;
 
     ClientServers(
@@ -38,7 +38,7 @@ final class ClientServers {
             WorkerMetering metering,
             AccessService access,
             SharedState shared) {
-        this.door = service;
+        this.service = service;
         this.pubSub = shared.subscriptions().metrics();
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
@@ -90,10 +90,10 @@ final class ClientServers {
                 access,
                 secure::userAt,
                 shared);
-        PositionSource source = (address, cursor, whenAnswered) -> positions.fetch(
+        PositionSource source = (address, cursor, callback) -> positions.fetch(
                 address,
                 cursor,
-                response -> whenAnswered.accept(
+                response -> callback.accept(
                         switch (response) {
                             case ScanPositionClient.Result.Known(var position) ->
                                 new PositionSource.Result.Known(position);
@@ -122,6 +122,6 @@ final class ClientServers {
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
     WorkerStats with(WorkerStats stats) {
-        return stats.with(http.watches(), redis.map(WorkerRedis::connections).orElse(0), pubSub, door.storeStats());
+        return stats.with(http.watches(), redis.map(WorkerRedis::connections).orElse(0), pubSub, service.storeStats());
     }
 }

@@ -44,7 +44,7 @@ final class MessageBatcher {
     private final ByteWriter writer = new ByteWriter();
     private final Map<String, Batch<Replication.Request>> requests = new LinkedHashMap<>();
     private final Map<String, Batch<Replication.Reply>> replies = new LinkedHashMap<>();
-    private final Map<String, Batch<DirectiveReply>> answers = new LinkedHashMap<>();
+    private final Map<String, Batch<DirectiveReply>> directiveReplies = new LinkedHashMap<>();
     private final Map<String, List<Watched>> watched = new LinkedHashMap<>();
 
     /** @param forwardDropped receives the ID of a forwarded request that could not be sent */
@@ -87,11 +87,11 @@ final class MessageBatcher {
         }
     }
 
-    void answer(String controller, DirectiveReply response) {
-        Batch<DirectiveReply> batch = answers.computeIfAbsent(controller, _ -> new Batch<>());
+    void directiveReply(String controller, DirectiveReply response) {
+        Batch<DirectiveReply> batch = directiveReplies.computeIfAbsent(controller, _ -> new Batch<>());
         batch.items.add(response);
         if (batch.items.size() >= FRAME_MESSAGES) {
-            flushAnswers(controller, batch);
+            flushDirectiveReplies(controller, batch);
         }
     }
 
@@ -150,7 +150,7 @@ final class MessageBatcher {
     void flush() {
         requests.forEach(this::flushRequests);
         replies.forEach(this::flushReplies);
-        answers.forEach(this::flushAnswers);
+        directiveReplies.forEach(this::flushDirectiveReplies);
         watched.forEach((worker, waiting) -> waiting.forEach(reply -> sendWatched(worker, reply)));
         watched.clear();
     }
@@ -167,7 +167,7 @@ final class MessageBatcher {
         }
     }
 
-    private void flushAnswers(String controller, Batch<DirectiveReply> batch) {
+    private void flushDirectiveReplies(String controller, Batch<DirectiveReply> batch) {
         if (!batch.items.isEmpty()) {
             links.reply(controller, encode(new Message.DirectiveReplies(drain(batch))));
         }

@@ -218,12 +218,12 @@ final class WorkerLoop implements StoreExecutor.Core {
             case Effect.SendReply own
             when own.worker().equals(disk.identity().worker()) -> workerBackups.restorer.replied(own.reply());
             case Effect.SendReply send -> out.reply(send.worker(), send.reply());
-            case Effect.ReplyToController response -> out.answer(response.controller(), response.answer());
+            case Effect.ReplyToController response -> out.directiveReply(response.controller(), response.reply());
             case Effect.SendForward forward -> forward(forward, out);
             case Effect.SendForwardReply reply -> out.forwardReply(reply.worker(), reply.reply());
             case Effect.Respond done -> {
                 PendingRequest pending = requests.remove(done.requestId());
-                complete(pending == null ? null : pending.callback(), done.answer());
+                complete(pending == null ? null : pending.callback(), done.reply());
             }
             case Effect.Load load -> executor.load(load);
             case Effect.Scan scan -> executor.scan(scan);

@@ -68,7 +68,7 @@ final class MessageBatcherTest {
         for (int i = 0; i < MANY; i++) {
             bundles.reply("w2", new Replication.Appended(i % 64, 1, SELF, i, i));
             bundles.request("w2", new Replication.LeaseRequest(i % 64, 1, SELF, i));
-            bundles.answer("c1", new DirectiveReply.TermTooOld(i % 64, i, SELF));
+            bundles.directiveReply("c1", new DirectiveReply.TermTooOld(i % 64, i, SELF));
         }
         bundles.flush();
 
