@@ -124,7 +124,9 @@ class MixedReleasesIT {
             assertThat(failures).isEmpty();
             assertThat(List.of(byClient, byCurl)).allMatch(count -> count.get() > 0);
             assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
-            assertThat(parts.endOfStart("w1", earlier)).contains("w1 runs release " + version);
+            assertThat(parts.endOfStart("w1", earlier))
+                    .as(version)
+                    .contains("has format 2", "start the release that wrote it");
         }
     }
 

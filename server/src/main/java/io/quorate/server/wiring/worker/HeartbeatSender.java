@@ -16,6 +16,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +32,8 @@ final class HeartbeatSender {
 
     /** Receives the responses that concern the worker itself. */
     interface Listener {
-        /** The controller has registered this incarnation. Returns whether that was persisted. */
-        boolean registered(java.util.UUID cluster);
+        /** The controller has registered this incarnation, or raised the feature level. Returns whether that was persisted. */
+        boolean registered(UUID cluster, int level);
 
         void accessChanged(AccessRules rules);
 
@@ -280,8 +281,8 @@ final class HeartbeatSender {
         }
         ack.access().ifPresent(listener::accessChanged);
         authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
-        if (identity.get().confirmed() != identity.get().incarnation()) {
-            if (!listener.registered(ack.cluster())) {
+        if (!identity.get().equals(identity.get().registered(ack.cluster(), ack.level()))) {
+            if (!listener.registered(ack.cluster(), ack.level())) {
                 return;
             }
             // The controller resends its directives when it receives the confirmation.

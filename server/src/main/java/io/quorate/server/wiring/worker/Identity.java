@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import java.util.UUID;
  * @param cluster empty until the worker has joined a cluster
  * @param stopped the last incarnation that shut down gracefully, or 0
  * @param confirmed the last incarnation whose registration a controller confirmed, or 0
+ * @param isUpgraded whether the cluster has reached feature level 4, so that earlier releases cannot read the log
  */
 public record Identity(
         String worker,
@@ -21,23 +23,33 @@ public record Identity(
         Optional<UUID> cluster,
         StorageKind storage,
         long stopped,
-        long confirmed) {
+        long confirmed,
+        boolean isUpgraded) {
     /** An identity without a graceful shutdown or a confirmed registration. */
     public Identity(String worker, UUID disk, long incarnation, Optional<UUID> cluster, StorageKind storage) {
-        this(worker, disk, incarnation, cluster, storage, 0, 0);
+        this(worker, disk, incarnation, cluster, storage, 0, 0, false);
     }
 
     /** Returns the identity for a new startup; see {@link Incarnation} for the random component. */
     Identity nextIncarnation(int random) {
-        return new Identity(worker, disk, Incarnation.next(incarnation, random), cluster, storage, stopped, confirmed);
+        return new Identity(
+                worker, disk, Incarnation.next(incarnation, random), cluster, storage, stopped, confirmed, isUpgraded);
     }
 
-    /** Returns the identity after a controller has registered this incarnation. */
-    Identity registered(UUID registeredIn) {
-        return new Identity(worker, disk, incarnation, Optional.of(registeredIn), storage, stopped, incarnation);
+    /** Returns the identity after a controller has registered this incarnation and reported the feature level. */
+    Identity registered(UUID registeredIn, int level) {
+        return new Identity(
+                worker,
+                disk,
+                incarnation,
+                Optional.of(registeredIn),
+                storage,
+                stopped,
+                incarnation,
+                isUpgraded || level >= FeatureLevel.V0_3);
     }
 
     Identity stoppedCleanly() {
-        return new Identity(worker, disk, incarnation, cluster, storage, incarnation, confirmed);
+        return new Identity(worker, disk, incarnation, cluster, storage, incarnation, confirmed, isUpgraded);
     }
 }

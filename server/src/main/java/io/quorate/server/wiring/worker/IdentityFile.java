@@ -17,11 +17,15 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * Stores an {@link Identity} as {@code name=value} lines: {@code format} (1), one line for each component, and finally
+ * Stores an {@link Identity} as {@code name=value} lines: {@code format}, one line for each component, and finally
  * {@code checksum}, the CRC32C of all preceding lines in 8 hex digits.
+ *
+ * <p>Format 2 has the same lines as format 1. It is written from feature level 4, so that an earlier release refuses the
+ * directory before it reads the log.
  */
 final class IdentityFile {
-    private static final String VERSION = "1";
+    private static final String FIRST_VERSION = "1";
+    private static final String VERSION = "2";
 
     private final Path file;
 
@@ -50,7 +54,7 @@ final class IdentityFile {
             }
         }
         String version = values.getOrDefault("format", "");
-        if (!version.equals(VERSION)) {
+        if (!version.equals(VERSION) && !version.equals(FIRST_VERSION)) {
             throw new StartupException("File " + file + " has format version " + version
                     + ", but this release reads version " + VERSION + ". Start the release that wrote it.");
         }
@@ -65,7 +69,8 @@ final class IdentityFile {
                 StorageKind.valueOf(required(values, "storage").toUpperCase(Locale.ROOT)),
                 Long.parseLong(values.getOrDefault("stopped", "0")),
                 // Earlier releases ignore this line and drop it. Their last incarnation counts as confirmed.
-                Long.parseLong(values.getOrDefault("confirmed", required(values, "incarnation"))));
+                Long.parseLong(values.getOrDefault("confirmed", required(values, "incarnation"))),
+                version.equals(VERSION));
     }
 
     private static String required(Map<String, String> values, String name) {
@@ -87,7 +92,7 @@ final class IdentityFile {
     /** Replaces the file atomically and durably. */
     void write(Identity identity) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("format=" + VERSION);
+        lines.add("format=" + (identity.isUpgraded() ? VERSION : FIRST_VERSION));
         lines.add("worker=" + identity.worker());
         lines.add("disk=" + identity.disk());
         lines.add("incarnation=" + identity.incarnation());

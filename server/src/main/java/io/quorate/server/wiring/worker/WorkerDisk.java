@@ -244,8 +244,8 @@ final class WorkerDisk {
     }
 
     /** Durably records that the cluster has registered this incarnation. */
-    void registered(UUID cluster) throws IOException {
-        Identity registered = identity.registered(cluster);
+    void registered(UUID cluster, int level) throws IOException {
+        Identity registered = identity.registered(cluster, level);
         identityFile.write(registered);
         identity = registered;
     }

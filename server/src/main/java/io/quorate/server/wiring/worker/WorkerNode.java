@@ -249,10 +249,10 @@ public final class WorkerNode {
         }
 
         @Override
-        public boolean registered(UUID cluster) {
+        public boolean registered(UUID cluster, int level) {
             try {
                 boolean joins = disk.identity().cluster().isEmpty();
-                disk.registered(cluster);
+                disk.registered(cluster, level);
                 if (joins) {
                     LOG.info("Joined cluster {}", cluster);
                 }

@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.FeatureLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,7 +29,7 @@ class IdentityFileTest {
 
         assertThat(new IdentityFile(path).read())
                 .contains(new Identity(
-                        "w1", new UUID(7, 1), 4_863_963, Optional.empty(), StorageKind.ROCKSDB, 0, 4_863_963));
+                        "w1", new UUID(7, 1), 4_863_963, Optional.empty(), StorageKind.ROCKSDB, 0, 4_863_963, false));
     }
 
     @Test
@@ -36,10 +37,24 @@ class IdentityFileTest {
         IdentityFile file = new IdentityFile(directory.resolve("identity"));
         Identity registered = new Identity("w1", new UUID(7, 1), 0, Optional.empty(), StorageKind.ROCKSDB)
                 .nextIncarnation(17)
-                .registered(new UUID(1, 1));
+                .registered(new UUID(1, 1), 3);
         file.write(registered.nextIncarnation(18).nextIncarnation(19));
 
         assertThat(file.read().orElseThrow().confirmed()).isEqualTo(registered.incarnation());
+    }
+
+    @Test
+    void theFormatRisesWithTheFeatureLevelAndNeverFalls() throws Exception {
+        Path path = directory.resolve("identity");
+        IdentityFile file = new IdentityFile(path);
+        UUID cluster = new UUID(1, 1);
+        Identity identity = new Identity("w1", new UUID(7, 1), 5, Optional.empty(), StorageKind.ROCKSDB);
+        file.write(identity.registered(cluster, 3));
+        assertThat(path).content().startsWith("format=1\n");
+
+        file.write(identity.registered(cluster, FeatureLevel.V0_3));
+        file.write(file.read().orElseThrow().registered(cluster, 3).stoppedCleanly());
+        assertThat(path).content().startsWith("format=2\n");
     }
 
     @Test
