@@ -2,6 +2,7 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.ByteReader;
@@ -61,8 +62,9 @@ final class MemTable {
     void put(Space space, Bytes key, Record record, ByteWriter writer, long sizeBytes) {
         writer.clear();
         RecordCodecV1.write(writer, record);
-        of(space).put(key, writer.asBuffer());
-        bytes += sizeBytes;
+        boolean hasGrown = of(space).put(key, writer.asBuffer());
+        // A slot record is overwritten by every Redis write, and counting it each time would cause needless flushes.
+        bytes += hasGrown || space == Space.KEYS || !IdempotencyIds.isOfSlot(key) ? sizeBytes : 0;
     }
 
     void remove(Space space, Bytes key, long sizeBytes) {

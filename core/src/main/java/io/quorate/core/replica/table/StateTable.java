@@ -65,18 +65,19 @@ final class StateTable {
         return size;
     }
 
-    /** Stores a copy of the buffer's remaining bytes under the key. */
-    void put(Bytes key, ByteBuffer state) {
+    /** Stores a copy of the buffer's remaining bytes under the key; returns false if it overwrote a state in place. */
+    boolean put(Bytes key, ByteBuffer state) {
         if (2 * size >= slots.length) {
             grow();
         }
         long hash = key.hash(seed);
         int slot = find(key, hash);
         if (slots[slot] != 0 && replaced(slots[slot], state)) {
-            return;
+            return false;
         }
         size += slots[slot] == 0 ? 1 : 0;
         slots[slot] = (hash & ~ADDRESS_MASK) | (append(key, state) + 1);
+        return true;
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
