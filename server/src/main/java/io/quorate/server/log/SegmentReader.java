@@ -40,23 +40,20 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /** Returns the version-independent block prefix at an offset, or null if there is none. */
-    @Nullable
-    BlockPrefix prefix(long offset) throws UnreadableException {
+    @Nullable BlockPrefix prefix(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         return BlockPrefix.read(window.bytes(), index);
     }
 
     /** Returns the block header at an offset, or null if there is none with this segment's ID. */
-    @Nullable
-    BlockHeader header(long offset) throws UnreadableException {
+    @Nullable BlockHeader header(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         BlockHeader header = BlockFormatV1.readHeader(window.bytes(), index);
         return header != null && header.segmentId() == segmentId ? header : null;
     }
 
     /** Returns the block header at an offset if both header and payload are valid, otherwise null. */
-    @Nullable
-    BlockHeader intactBlock(long offset) throws UnreadableException {
+    @Nullable BlockHeader intactBlock(long offset) throws UnreadableException {
         BlockHeader header = header(offset);
         if (header == null || offset + header.blockBytes() > sizeBytes) {
             return null;

@@ -43,8 +43,7 @@ final class MemTable {
     }
 
     /** Returns the key's state, or null if older tables or the store must be consulted. */
-    @Nullable
-    Lookup get(Space space, Bytes key) {
+    @Nullable Lookup get(Space space, Bytes key) {
         ByteBuffer state = of(space).get(key);
         if (state == null) {
             return space == Space.KEYS && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
