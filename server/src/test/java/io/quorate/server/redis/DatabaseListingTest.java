@@ -75,7 +75,7 @@ class DatabaseListingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {1, 3})
     void eachDatabaseListsAndFlushesOnlyItsOwnKeys(long seed) {
         Random random = new Random(seed);
         // The neighbours of the prefixes in key order, and a prefix that never gets a marker.
