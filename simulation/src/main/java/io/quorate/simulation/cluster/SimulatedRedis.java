@@ -1,5 +1,8 @@
 package io.quorate.simulation.cluster;
 
+import java.util.function.BooleanSupplier;
+import io.quorate.simulation.machine.SimulatedDisk;
+import java.util.function.Supplier;
 import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.CommandException;
@@ -12,15 +15,16 @@ import java.util.Optional;
 /** Gives one process of a worker the production Lua engine, and a store that often cannot be read at once. */
 final class SimulatedRedis implements RedisEnvironment {
 
-    private static final double NOT_NOW = 0.3;
+    /** The share of reads that are slow in a run with Redis clients. */
+    static final double NOT_NOW = 0.3;
 
-    private final SimulatedWorker worker;
-    private final SimulatedCluster cluster;
+    private final Supplier<SimulatedDisk> disk;
+    private final BooleanSupplier isSlow;
     private final ScriptEngine scripts = new LuaEngine();
 
-    SimulatedRedis(SimulatedWorker worker, SimulatedCluster cluster) {
-        this.worker = worker;
-        this.cluster = cluster;
+    SimulatedRedis(Supplier<SimulatedDisk> disk, BooleanSupplier isSlow) {
+        this.disk = disk;
+        this.isSlow = isSlow;
     }
 
     @Override
@@ -36,9 +40,8 @@ final class SimulatedRedis implements RedisEnvironment {
 
     @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {
-        boolean isSlow = cluster.hasRedisClients() && cluster.time.chance(NOT_NOW);
-        return isSlow || !worker.disk().isReadable(partition, space, key)
+        return isSlow.getAsBoolean() || !disk.get().isReadable(partition, space, key)
                 ? Optional.empty()
-                : Optional.of(new Stored(worker.disk().read(partition, space, key)));
+                : Optional.of(new Stored(disk.get().read(partition, space, key)));
     }
 }

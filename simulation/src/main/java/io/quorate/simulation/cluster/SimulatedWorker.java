@@ -173,7 +173,8 @@ public final class SimulatedWorker {
                 disk.lastSequence(),
                 disk.recover(cluster::recovers),
                 now());
-        core.attach(new SimulatedRedis(this, cluster));
+        core.attach(new SimulatedRedis(
+                this::disk, () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.NOT_NOW)));
         cluster.network.connect(id, this::receive);
         cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {
