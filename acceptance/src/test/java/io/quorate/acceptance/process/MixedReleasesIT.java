@@ -28,9 +28,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -70,10 +70,18 @@ class MixedReleasesIT {
         continues.set(false);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0.1.0, 59aea36, 0", "0.2.0, 767935b0, 3"})
-    void nodes_of_both_releases_form_a_cluster_until_the_last_one_is_upgraded(
-            String version, String commit, int level, TestReporter reporter) throws Exception {
+    @Test
+    void the_previous_release_is_upgraded_under_load(TestReporter reporter) throws Exception {
+        upgrade("0.2.0", "767935b0", 3, reporter);
+    }
+
+    @Test
+    @Tag("long")
+    void the_first_release_is_upgraded_under_load(TestReporter reporter) throws Exception {
+        upgrade("0.1.0", "59aea36", FeatureLevel.FIRST, reporter);
+    }
+
+    private void upgrade(String version, String commit, int level, TestReporter reporter) throws Exception {
         Path earlier = released(commit);
         Path present = Path.of(System.getProperty("quorate.dist"));
         Path certificates = Quorate.freshDirectory("mixed-tls");
