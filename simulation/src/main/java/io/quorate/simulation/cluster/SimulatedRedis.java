@@ -1,8 +1,5 @@
 package io.quorate.simulation.cluster;
 
-import java.util.function.BooleanSupplier;
-import io.quorate.simulation.machine.SimulatedDisk;
-import java.util.function.Supplier;
 import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.CommandException;
@@ -10,7 +7,10 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
+import io.quorate.simulation.machine.SimulatedDisk;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Gives one process of a worker the production Lua engine, and a store that often cannot be read at once. */
 final class SimulatedRedis implements RedisEnvironment {
