@@ -134,6 +134,18 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
+    /** Waits until the first replica of each partition leads it. Until then, rebalancing moves leaders. */
+    public void awaitPreferredLeaders() {
+        await("the first replica of each partition leads")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> stream(partitions().path("partitions"))
+                        .allMatch(partition -> partition
+                                .path("replicas")
+                                .path(0)
+                                .path("worker")
+                                .equals(partition.path("leader"))));
+    }
+
     /** Waits until every partition has a leader and as many live replicas as it should have. */
     public void awaitHealthy(Duration limit) {
         await("every partition is healthy").atMost(limit).untilAsserted(() -> {

@@ -12,13 +12,12 @@ class PausedControllerIT {
     private static final String HEARTBEAT_TIMEOUT_SECONDS = "3";
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration SETTLED = Duration.ofSeconds(4);
-    private static final Duration BALANCED = Duration.ofSeconds(60);
 
     @Test
     void a_single_controller_resumes_after_a_pause_without_changing_terms() {
         try (ClusterUnderTest cluster =
                 ClusterUnderTest.up("paused", "--heartbeat-timeout", HEARTBEAT_TIMEOUT_SECONDS)) {
-            awaitPreferredLeaders(cluster);
+            cluster.awaitPreferredLeaders();
             List<Integer> terms = terms(cluster);
 
             cluster.pause("c1");
@@ -38,18 +37,6 @@ class PausedControllerIT {
             assertThat(cluster.workers())
                     .allMatch(worker -> cluster.status(worker).equals("up"));
         }
-    }
-
-    /** Until each partition is led by its first replica, rebalancing changes terms even without a pause. */
-    private static void awaitPreferredLeaders(ClusterUnderTest cluster) {
-        await("the first replica of each partition leads")
-                .atMost(BALANCED)
-                .until(() -> ClusterUnderTest.stream(cluster.partitions().path("partitions"))
-                        .allMatch(partition -> partition
-                                .path("replicas")
-                                .path(0)
-                                .path("worker")
-                                .equals(partition.path("leader"))));
     }
 
     private static List<Integer> terms(ClusterUnderTest cluster) {

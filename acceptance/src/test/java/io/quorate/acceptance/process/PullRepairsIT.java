@@ -31,6 +31,7 @@ class PullRepairsIT {
             change(cluster.directory().resolve(follower), "{\"value\": \"wrong\"}");
             cluster.start(follower);
             cluster.awaitHealthy(LIMIT);
+            cluster.awaitPreferredLeaders();
             awaitLocal(cluster, follower, "wrong");
 
             NodeResponse pull = cluster.post(follower, "/pull", "");
