@@ -2,6 +2,8 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +33,15 @@ class RollingUpgradeTest {
         connection.runTimers();
         assertThat(connection.replies()).isEqualTo(":4");
         assertThat(cluster.text("k")).isEqualTo("v99x");
+    }
+
+    @Test
+    void aTemporaryRejectionIsRetried() {
+        cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "the followers are slow"));
+        cluster.nextWrites.add(new Outcome.NotApplied(Problem.OVERLOADED, "the log is full"));
+        connection.send("INCR k");
+        connection.runTimers();
+        assertThat(connection.replies()).isEqualTo(":1");
     }
 
     @Test

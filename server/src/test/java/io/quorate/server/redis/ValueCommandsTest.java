@@ -172,7 +172,7 @@ class ValueCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_QUORUM, NOREPLICAS", "OVERLOADED, TRYAGAIN", "DISK_FULL, MISCONF", "NOT_READY, LOADING"})
+    @CsvSource({"NO_LEADER, NOREPLICAS", "MISDIRECTED, TRYAGAIN", "DISK_FULL, MISCONF", "NOT_READY, LOADING"})
     void aRejectedWriteHasTheErrorPrefixOfItsProblem(Problem problem, String word) {
         cluster.nextWrites.add(new Outcome.NotApplied(problem, "for a reason"));
         cluster.nextRuns.add(new RunOutcome.NotServed(problem, "for a reason"));

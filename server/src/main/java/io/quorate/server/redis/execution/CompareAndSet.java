@@ -27,7 +27,8 @@ import java.util.function.Function;
 
 /**
  * Runs a unit at the gateway, during a rolling upgrade from a release whose leaders cannot. It reads the keys that the unit
- * needs, runs the commands, and writes the changes if none of those keys has changed. Conflicts are retried with backoff.
+ * needs, runs the commands, and writes the changes if none of those keys has changed. Conflicts and temporary
+ * rejections are retried with backoff.
  */
 final class CompareAndSet {
 
@@ -131,14 +132,21 @@ final class CompareAndSet {
                 case Outcome.ConditionFailed _ -> retry();
                 case Outcome.NotApplied(Problem problem, String _)
                 when problem == Problem.NOT_AN_INTEGER -> evaluate(Map.of(), true);
+                case Outcome.NotApplied(Problem problem, String _)
+                when (problem == Problem.NO_QUORUM || problem == Problem.OVERLOADED) && !isOverdue() ->
+                    cluster.after(MAX_BACKOFF_MILLIS, () -> write(commands, reply));
                 case Outcome.NotApplied(Problem problem, String detail) -> callback.accept(Errors.of(problem, detail));
                 case Outcome.Unknown unknown -> callback.accept(Errors.of(unknown));
             }
         });
     }
 
+    private boolean isOverdue() {
+        return System.nanoTime() - deadlineNanos >= 0;
+    }
+
     private void retry() {
-        if (System.nanoTime() - deadlineNanos >= 0) {
+        if (isOverdue()) {
             callback.accept(Errors.failure(Errors.CONTENDED));
         } else if (++conflicts == 1) {
             read();
