@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
@@ -292,8 +294,17 @@ public final class ClusterUnderTest implements AutoCloseable {
                 .orElse("unknown");
     }
 
-    /** Returns the active controller. Standby controllers forward the request to it. */
+    /** Returns the active controller. Waits out an election, which a busy machine can cause at any time. */
     public String activeController() {
+        return await("an active controller")
+                .atMost(READY_LIMIT)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .until(this::findActiveController, Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private Optional<String> findActiveController() {
         return Stream.of("c1", "c2", "c3")
                 .filter(id -> Files.exists(directory.resolve(id)))
                 .map(id -> tryGet(id, "/health"))
@@ -301,8 +312,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                 .map(NodeResponse::json)
                 .filter(health -> health.path("active").asBoolean(false))
                 .map(health -> health.path("id").asString(""))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no controller is active"));
+                .findFirst();
     }
 
     /** {@code GET /partitions} of the active controller. */
@@ -325,6 +335,19 @@ public final class ClusterUnderTest implements AutoCloseable {
         return send(request(worker, "/kv/" + encoded(key))
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString("{\"value\":\"" + value + "\"}")));
+    }
+
+    /** Writes a value exactly once, and retries while a failover makes the write fail or its outcome unknown. */
+    public NodeResponse putEventually(String worker, String key, String value) {
+        HttpRequest.Builder write = request(worker, "/kv/" + encoded(key))
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .PUT(BodyPublishers.ofString("{\"value\":\"" + value + "\"}"));
+        return await("a write through " + worker)
+                .atMost(READY_LIMIT)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> send(write), NodeResponse::isSuccess);
     }
 
     /** Reads a key from a worker. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,6 +39,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
     private final Path certificates;
     private final boolean strict;
     private final Thread atExit = new Thread(() -> running.values().forEach(Process::destroyForcibly));
+    private final Map<String, Path> distributions = new ConcurrentHashMap<>();
     private volatile String restarting = "";
 
     /** Starts all nodes from this distribution, with the certificates in a directory. */
@@ -75,6 +77,9 @@ public final class MixedReleaseCluster implements AutoCloseable {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("QUORATE_JAVA_OPTS", Quorate.SHORT_LIVED);
         builder.environment().put("TLS_DIR", certificates.toString());
+        // Seven processes share the machine with other tests, so a leader transfer can exceed the default.
+        builder.environment().put("REQUEST_TIMEOUT", "30");
+        distributions.put(id, dist);
         try {
             if (strict) {
                 Files.createDirectories(directory.resolve(id).resolve(".quorate"));
@@ -133,6 +138,11 @@ public final class MixedReleaseCluster implements AutoCloseable {
     /** Whether a node passes the health check of a load balancer. Thread-safe. */
     public boolean isReady(String id) {
         return get(id, "/health").path("ready").asBoolean(false);
+    }
+
+    /** Whether a node was last started from this distribution. Thread-safe. */
+    public boolean runs(String id, Path dist) {
+        return dist.equals(distributions.get(id));
     }
 
     /** Whether {@link #replace} is running for this node. Thread-safe. */

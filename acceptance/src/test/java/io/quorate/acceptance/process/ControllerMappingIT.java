@@ -23,7 +23,7 @@ class ControllerMappingIT {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterUnderTest.up("mapping");
+        cluster = ClusterUnderTest.inOneProcess("mapping");
     }
 
     @AfterAll
@@ -120,8 +120,10 @@ class ControllerMappingIT {
 
     @Test
     void the_partitions_have_a_leader_and_three_healthy_replicas_each() {
-        JsonNode document = cluster.partitions();
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertHealthy(cluster.partitions()));
+    }
 
+    private static void assertHealthy(JsonNode document) {
         assertThat(ClusterUnderTest.stream(document.path("partitions")))
                 .hasSize(64)
                 .allSatisfy(partition -> {

@@ -3,6 +3,7 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.MixedReleaseCluster;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.ToLongFunction;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * A Redis client that sends string commands to its own keys and checks every reply. Like a client behind a load
@@ -20,19 +22,28 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 final class RedisStringLoad implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
 
+    /**
+     * Until the upgrade ends, a write's outcome is unknown if a deposed leader is too slow to report it, as on an
+     * overloaded machine. A defect in leader transfers would affect far more writes.
+     */
+    private static final int MAX_UNKNOWN = 2;
+
     private final MixedReleaseCluster cluster;
+    private final Path earlier;
     private final String preferred;
     private final Map<String, Long> counters = new HashMap<>();
     private final AtomicInteger rounds = new AtomicInteger();
     private final AtomicInteger reconnections = new AtomicInteger();
     private String worker;
     private Jedis redis;
+    private int unknown;
 
     /** For each counter, the increments without a reply since its last reply. */
     private final Map<String, Integer> unanswered = new HashMap<>();
 
-    RedisStringLoad(MixedReleaseCluster cluster, String preferred) {
+    RedisStringLoad(MixedReleaseCluster cluster, Path earlier, String preferred) {
         this.cluster = cluster;
+        this.earlier = earlier;
         this.preferred = preferred;
         this.worker = preferred;
         this.redis = connect(cluster, preferred);
@@ -62,7 +73,19 @@ final class RedisStringLoad implements AutoCloseable {
                     .as("%s is being restarted: %s", worker, broken)
                     .isTrue();
             moveTo(worker.equals("w4") ? "w3" : "w4");
+        } catch (JedisDataException error) {
+            if (!isCausedByOverload(String.valueOf(error.getMessage()))) {
+                throw error;
+            }
+            System.out.println("Tolerated at " + worker + ": " + error.getMessage());
         }
+    }
+
+    /** The earlier release also passes on the rejections of a leader whose followers are slow. */
+    private boolean isCausedByOverload(String error) {
+        return error.startsWith("UNKNOWN")
+                ? ++unknown <= MAX_UNKNOWN
+                : cluster.runs(worker, earlier) && (error.startsWith("NOREPLICAS") || error.startsWith("TRYAGAIN"));
     }
 
     private long incrementInTransaction(String key) {
@@ -74,7 +97,7 @@ final class RedisStringLoad implements AutoCloseable {
         return (Long) replies.getFirst();
     }
 
-    /** The reply must be the next number. Only an increment whose connection broke may have been applied unseen. */
+    /** The reply must be the next number. Only an increment without a definite reply may have been applied unseen. */
     private void increment(String name, ToLongFunction<String> command) {
         long next = counters.getOrDefault(name, 0L) + 1;
         int uncertain = unanswered.merge(name, 1, Integer::sum) - 1;

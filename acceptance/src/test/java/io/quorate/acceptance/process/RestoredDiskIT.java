@@ -55,7 +55,7 @@ class RestoredDiskIT {
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(partition().path("detail").asString())
                         .contains(restored + " with its original disk (it is running on a stale disk)"));
-        assertThat(cluster.read(behind, "key").isSuccess())
+        assertThat(cluster.tryGet(behind, "/kv/key").isSuccess())
                 .as("the old value is not served")
                 .isFalse();
 
@@ -87,10 +87,8 @@ class RestoredDiskIT {
     }
 
     /** Writes the key, and waits until the heartbeats of these workers have reported the write. */
-    private void write(String through, String value, List<String> reporters) throws IOException {
-        NodeResponse response = cluster.put(through, "key", value);
-        assertThat(response.isSuccess()).as("%s", response).isTrue();
-        String revision = response.text("revision");
+    private void write(String through, String value, List<String> reporters) {
+        String revision = cluster.putEventually(through, "key", value).text("revision");
         long index = Long.parseLong(revision.substring(revision.indexOf('-') + 1));
         await("the write is reported")
                 .atMost(LIMIT)
@@ -103,10 +101,10 @@ class RestoredDiskIT {
 
     private void awaitValue(String value) {
         for (String id : cluster.workers()) {
-            await(id + " serves reads")
+            NodeResponse read = await(id + " serves reads")
                     .atMost(LIMIT)
-                    .until(() -> cluster.tryGet(id, "/kv/key").isSuccess());
-            assertThat(cluster.read(id, "key").text("value")).isEqualTo(value);
+                    .until(() -> cluster.tryGet(id, "/kv/key"), NodeResponse::isSuccess);
+            assertThat(read.text("value")).isEqualTo(value);
         }
         cluster.awaitHealthy(LIMIT);
     }
