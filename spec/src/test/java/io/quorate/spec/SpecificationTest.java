@@ -33,9 +33,11 @@ class SpecificationTest {
     /** The losses of {@code Healing.tla}, in the order of the README's columns. */
     private static final List<String> LOSSES = List.of("a", "b", "c", "a, b", "a, c", "b, c");
 
-    /** These have more than half of all states. */
-    private static final Set<String> LARGE =
-            Set.of("Moves", "HealingW3", "LeaseW2", "WithoutBarrierFirst", "SlowDisks", "LeaseW3");
+    /** The models with more than 20,000 states, except for that of the default write quorum. */
+    private static final Set<String> LARGE = Set.of(
+            "W1", "W3", "Moves", "Losses", "SlowDisks", "HealingW2", "HealingW3", "LeaseW2", "LeaseW3",
+            "WithoutAckOfTerm", "WithoutHigherTermEndsOlder", "WithoutElectPresent", "WithoutBarrierFirst",
+            "LeaseWithoutPromiseSurvives");
 
     private static final ExecutorService PROCESSORS =
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
