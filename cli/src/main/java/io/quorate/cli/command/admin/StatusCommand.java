@@ -182,7 +182,7 @@ public final class StatusCommand extends AdminCommand {
     }
 
     private static String workers(List<AdminApi.Worker> workers) {
-        Table table = new Table("WORKER", "ADDRESS", "STATUS", "LEADS", "HOLDS", "ZONE", "RELEASE");
+        Table table = new Table("WORKER", "ADDRESS", "STATUS", "LEADERS", "REPLICAS", "ZONE", "RELEASE");
         for (AdminApi.Worker worker : workers) {
             String state = worker.status() + (worker.diskLow().orElse(false) ? ", disk full" : "");
             table.row(
@@ -208,7 +208,7 @@ public final class StatusCommand extends AdminCommand {
     }
 
     private static String release(AdminApi.Node node) {
-        return node.version().filter(version -> !version.isEmpty()).orElse("unknown") + ", level "
+        return node.version().filter(version -> !version.isEmpty()).orElse("unknown") + ", feature level "
                 + node.level().orElse(FeatureLevel.FIRST);
     }
 }

@@ -24,8 +24,8 @@ final class TransferLocation {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "Instead of FILE: a directory with one JSON file per key, like the data directory of the"
-                    + " Python prototype and of STORAGE=json.")
+            description = "Instead of FILE: a directory with one JSON file per key, as written by STORAGE=json and by"
+                    + " Quorate's Python predecessor.")
     private @Nullable String directory;
 
     /** Requires exactly one of FILE and {@code --folder}. */

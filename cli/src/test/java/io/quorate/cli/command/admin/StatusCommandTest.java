@@ -53,7 +53,7 @@ class StatusCommandTest {
                 "[{\"id\":\"w1\",\"version\":\"0.1.0\",\"level\":0}]",
                 "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}");
 
-        assertThat(text).contains("all healthy").contains("upgraded or removed: w1 (0.1.0, level 0)");
+        assertThat(text).contains("all healthy").contains("upgraded or removed: w1 (0.1.0, feature level 0)");
     }
 
     @Test
