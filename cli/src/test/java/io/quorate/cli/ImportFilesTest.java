@@ -39,10 +39,10 @@ class ImportFilesTest {
 
     ImportFilesTest() throws IOException {}
 
-    private int run(String verb, byte[] content, String... options) throws IOException {
+    private int run(String subcommand, byte[] content, String... options) throws IOException {
         String file = Files.write(directory.resolve("in"), content).toString();
-        String address = verb.equals("batch") ? "--worker" : "--controller";
-        return command.run(new String[] {verb, file, address, worker.address()}, options);
+        String address = subcommand.equals("batch") ? "--worker" : "--controller";
+        return command.run(new String[] {subcommand, file, address, worker.address()}, options);
     }
 
     private int imported(String text, String... options) throws IOException {

@@ -62,11 +62,11 @@ class UsageErrorTest {
 
     @Test
     void localClusterCommandsReportAMissingCluster() {
-        for (String verb : new String[] {
+        for (String command : new String[] {
             "down", "stop w1", "start w1", "kill w1", "pause w1", "resume w1", "status", "get k", "put k v", "watch"
         }) {
             errors.getBuffer().setLength(0);
-            assertThat(run(verb + " --data " + directory)).isEqualTo(ExitCode.FAILED);
+            assertThat(run(command + " --data " + directory)).isEqualTo(ExitCode.FAILED);
             assertThat(errors.toString().lines()).singleElement().asString().contains("quorate up");
         }
     }

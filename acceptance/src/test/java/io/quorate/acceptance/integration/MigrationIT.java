@@ -42,9 +42,9 @@ class MigrationIT {
             Programs.eventually(() -> assertThat(programs.printed("redis")).containsIgnoringCase("ready to accept"));
             long endMillis = System.currentTimeMillis() + 3_600_000;
             Map<Bytes, Bytes> wanted = fill(endMillis);
-            String verb = "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
+            String command = "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
 
-            assertThat(programs.start("dry", Map.of(), Programs.words(verb + " --dry-run"))
+            assertThat(programs.start("dry", Map.of(), Programs.words(command + " --dry-run"))
                             .onExit()
                             .join()
                             .exitValue())
@@ -53,7 +53,7 @@ class MigrationIT {
                     .contains("it is a hash", "Database 3 also has keys")
                     .doesNotContain("secret");
             assertThat(values(cluster)).isEmpty();
-            programs.run(Programs.words(verb + " --as-json"));
+            programs.run(Programs.words(command + " --as-json"));
 
             assertThat(values(cluster)).isEqualTo(wanted);
             assertThat(cluster.client().list(ListOptions.of(Bytes.EMPTY)).stream()

@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that partitions have no leader while a restore replaces their state. */
 class RestoreScenarioTest {
-    private static final RestorePoint MARK =
+    private static final RestorePoint RESTORE_POINT =
             new RestorePoint(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)));
 
     private final TestCluster cluster = TestCluster.of(2, 4, 3, 2).upgraded();
     private final Restore checking =
-            Restore.of("/b", new RestorePoint.Location("", 0), MARK, 1, Optional.empty(), 1_800_000_000_000L);
+            Restore.of("/b", new RestorePoint.Location("", 0), RESTORE_POINT, 1, Optional.empty(), 1_800_000_000_000L);
 
     private void decide(Restore next) {
         cluster.input(new ControllerInput.AdminRequested(
@@ -83,8 +83,8 @@ class RestoreScenarioTest {
     }
 
     private static long restored(long termOfBackup, long wallMillis) {
-        RestorePoint mark = new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)));
-        return Restore.of("/b", new RestorePoint.Location("", 0), mark, 1, Optional.empty(), wallMillis)
+        RestorePoint restorePoint = new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)));
+        return Restore.of("/b", new RestorePoint.Location("", 0), restorePoint, 1, Optional.empty(), wallMillis)
                 .position()
                 .term();
     }

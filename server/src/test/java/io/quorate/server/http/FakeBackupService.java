@@ -23,7 +23,7 @@ final class FakeBackupService implements BackupService {
     }
 
     @Override
-    public void restore(String target, RestorePoint.Location mark, Consumer<Optional<String>> callback) {
+    public void restore(String target, RestorePoint.Location restorePoint, Consumer<Optional<String>> callback) {
         stop(callback);
     }
 

@@ -14,7 +14,7 @@ import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.exchange.UriCoding;
 import io.quorate.server.http.kv.KvCollection;
 import io.quorate.server.http.kv.KvHandler;
-import io.quorate.server.http.kv.ValueForms;
+import io.quorate.server.http.kv.Representations;
 import io.quorate.server.http.kv.WriteParameters;
 import io.quorate.server.http.outgoing.NodeHttpClient;
 import io.quorate.server.http.watch.WatchHandler;
@@ -68,7 +68,7 @@ final class UiKvHandler {
         Routes.jsonOnly(exchange);
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
-                () -> ValueForms.tooLarge(settings.maxValueBytes()),
+                () -> Representations.tooLarge(settings.maxValueBytes()),
                 body -> forward(exchange, List.of("worker", WriteParameters.EXPLAIN), body));
     }
 

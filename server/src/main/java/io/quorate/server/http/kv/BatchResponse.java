@@ -63,7 +63,7 @@ final class BatchResponse {
         valueBytes += length;
         return json -> {
             json.writeNumberProperty("status", 200);
-            ValueForms.writeRecord(json, key, record);
+            Representations.writeRecord(json, key, record);
             json.writeNumberProperty("modifiedMillis", record.modifiedMillis());
         };
     }
@@ -176,7 +176,7 @@ final class BatchResponse {
 
     private static void item(JsonGenerator json, Bytes key, ItemResult result) {
         if (result.found().isPresent()) {
-            ValueForms.writeRecord(json, key, result.found().get());
+            Representations.writeRecord(json, key, result.found().get());
         } else {
             ResponseJson.bytes(json, "key", key);
             result.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));

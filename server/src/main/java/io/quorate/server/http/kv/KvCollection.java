@@ -94,10 +94,10 @@ public final class KvCollection {
 
     private static void write(JsonGenerator json, KeyedRecord each, boolean withValue) {
         if (withValue) {
-            ValueForms.writeRecord(json, each.key(), each.record());
+            Representations.writeRecord(json, each.key(), each.record());
         } else {
             ResponseJson.bytes(json, "key", each.key());
-            ValueForms.writeVersion(json, each.record());
+            Representations.writeVersion(json, each.record());
         }
     }
 

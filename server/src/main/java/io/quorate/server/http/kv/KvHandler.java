@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * {@code /kv/{key}}: reads, writes, increments, expires or deletes one key.
  *
  * <p>A write's condition, TTL and idempotency key are parsed by {@link WriteParameters} and its value by {@link
- * ValueForms}. {@link WriteResponses} maps the outcome to a response. {@link KvReads} handles reads.
+ * Representations}. {@link WriteResponses} maps the outcome to a response. {@link KvReads} handles reads.
  */
 public final class KvHandler {
     public static final String PREFIX = "/kv/";
@@ -58,10 +58,10 @@ public final class KvHandler {
         Bytes key = key(exchange);
         Query query = exchange.query(PUT_PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
-        ValueForms.BodyFormat bodyFormat = ValueForms.bodyFormat(exchange, query.flag("raw"));
+        Representations.BodyFormat bodyFormat = Representations.bodyFormat(exchange, query.flag("raw"));
         int limit = bodyFormat.form() == ValueForm.JSON ? settings.maxJsonBodyBytes() : settings.maxValueBytes();
-        exchange.readBody(limit, () -> ValueForms.tooLarge(settings.maxValueBytes()), body -> {
-            Value value = ValueForms.value(bodyFormat, body, settings.maxValueBytes());
+        exchange.readBody(limit, () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
+            Value value = Representations.value(bodyFormat, body, settings.maxValueBytes());
             Lifetime lifetime = parameters.lifetime().orElse(Lifetime.FOREVER);
             write(
                     exchange,

@@ -116,16 +116,16 @@ final class KvReads {
         MediaTypes.Preference preference = read.explain().isPresent()
                 ? MediaTypes.Preference.JSON
                 : MediaTypes.preference(exchange.header(HttpHeaders.ACCEPT));
-        ValueForm form = ValueForms.responseForm(record.value(), preference);
+        ValueForm form = Representations.responseForm(record.value(), preference);
         String tag = EntityTags.of(record, form);
         version(exchange.with(HttpHeaders.ETAG, tag), record);
         if (read.explain().isEmpty() && EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), tag)) {
             exchange.empty(304);
         } else if (form == ValueForm.RAW) {
-            ValueForms.respondWithBytes(exchange, record.value(), preference);
+            Representations.respondWithBytes(exchange, record.value(), preference);
         } else {
             exchange.json(200, json -> {
-                ValueForms.write(json, read.request().key(), record);
+                Representations.write(json, read.request().key(), record);
                 read.explanation(served).accept(json);
             });
         }

@@ -41,7 +41,7 @@ public final class ReplicateHandler {
         Bytes key = RequestKeys.of(exchange.path(), PREFIX);
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
-                () -> ValueForms.tooLarge(settings.maxValueBytes()),
+                () -> Representations.tooLarge(settings.maxValueBytes()),
                 body -> service.as(exchange.caller())
                         .write(
                                 WriteRequest.of(command(key, body)),

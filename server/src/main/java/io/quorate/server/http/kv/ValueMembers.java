@@ -25,7 +25,7 @@ final class ValueMembers {
         Value value = base64.isMissingNode()
                 ? textValue(object, text("The value", text))
                 : Value.raw(bytes("valueBase64", base64), contentType(object));
-        return ValueForms.checked(value, maxValueBytes);
+        return Representations.checked(value, maxValueBytes);
     }
 
     private static Value textValue(JsonNode object, String text) {

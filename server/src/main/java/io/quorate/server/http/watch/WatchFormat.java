@@ -6,7 +6,7 @@ import io.quorate.core.watch.ClusterWatch;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.ResponseJson;
-import io.quorate.server.http.kv.ValueForms;
+import io.quorate.server.http.kv.Representations;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,9 +50,9 @@ enum WatchFormat {
         if (change instanceof KeyChange.Put put) {
             if (withValue) {
                 ResponseJson.bytes(json, "value", put.record().value().bytes());
-                ValueForms.writeContentType(json, put.record().value());
+                Representations.writeContentType(json, put.record().value());
             }
-            ValueForms.writeVersion(json, put.record());
+            Representations.writeVersion(json, put.record());
         } else {
             json.writeStringProperty("revision", change.revision().toString());
         }

@@ -119,10 +119,10 @@ final class RestoreRunner {
         }
         try {
             Archive archive = Archive.at(current.restore.target(), secrets);
-            RestorePoint mark = archive.restorePoint(current.restore.restorePoint());
+            RestorePoint restorePoint = archive.restorePoint(current.restore.restorePoint());
             if (current.restore.stage() == Restore.Stage.INSTALLING) {
                 Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
-                catalog.retryingWithoutLostFiles(() -> install(current, catalog, mark, remaining));
+                catalog.retryingWithoutLostFiles(() -> install(current, catalog, restorePoint, remaining));
             } else {
                 remaining.forEach(partition -> checkEmpty(current, partition));
             }
@@ -145,11 +145,11 @@ final class RestoreRunner {
         });
     }
 
-    private Stage install(Stage current, Catalog catalog, RestorePoint mark, List<Integer> partitions) {
+    private Stage install(Stage current, Catalog catalog, RestorePoint restorePoint, List<Integer> partitions) {
         List<Integer> remaining = partitions.stream()
                 .filter(partition -> !current.done.contains(partition))
                 .toList();
-        try (Replay replay = new Replay(catalog, mark, remaining, Bytes.EMPTY, disk.internal("."))) {
+        try (Replay replay = new Replay(catalog, restorePoint, remaining, Bytes.EMPTY, disk.internal("."))) {
             for (int partition : remaining) {
                 install(current, partition, replay);
                 current.done.add(partition);

@@ -14,8 +14,8 @@ import io.vertx.core.http.HttpHeaders;
 import tools.jackson.core.JsonGenerator;
 
 /** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
-public final class ValueForms {
-    private ValueForms() {}
+public final class Representations {
+    private Representations() {}
 
     /** How to interpret the body of a write. */
     record BodyFormat(ValueForm form, String contentType) {}

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JSON and raw representations of values. */
-class ValueFormsHttpTest {
+class RepresentationsHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeWorkerService worker = new FakeWorkerService("w1");
     private final int port = fixture.worker(worker);
