@@ -105,7 +105,7 @@ final class DatabaseStore implements KeyValueStore {
                 if (!deleted.isEmpty()) {
                     uncompacted.accumulateAndGet(deleted, DatabaseStore::span);
                 }
-                expiries.purgeStale(next, changes.size());
+                expiries.written(current, next, changes);
             }
         }
     }

@@ -17,6 +17,15 @@ final class ExpiryKeys {
 
     private ExpiryKeys() {}
 
+    /** Returns the lower bound of the keys that expire at this time or later. */
+    static byte[] first(int partition, int keyGeneration, long expiresMillis) {
+        return ByteBuffer.allocate(DataKeys.PREFIX_BYTES + Long.BYTES)
+                .putInt(partition)
+                .putInt(keyGeneration)
+                .putLong(expiresMillis ^ Long.MIN_VALUE)
+                .array();
+    }
+
     static byte[] of(int partition, int keyGeneration, Due due) {
         byte[] encoded = new byte[PREFIX_BYTES + due.key().length()];
         ByteBuffer.wrap(encoded)

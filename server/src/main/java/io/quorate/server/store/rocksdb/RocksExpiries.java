@@ -4,10 +4,14 @@ import io.quorate.api.Record;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
+import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.SpaceKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * <p>Overwriting or deleting a record leaves a stale index entry, which is removed when it falls due. Callers must hold
  * a database permit and the partition lock, so that no batch rewrites a record between the check and the removal of its
  * entry.
+ *
+ * <p>The index is a queue, so its head is a run of tombstones until RocksDB compacts them. A search therefore starts where
+ * the previous one found the first entry.
  */
 final class RocksExpiries {
     private static final Logger LOG = LoggerFactory.getLogger(RocksExpiries.class);
@@ -27,7 +34,11 @@ final class RocksExpiries {
     private static final int MAX_LIVE = 1_024;
     private static final int MIN_PURGED = 100;
 
+    /** No index entry of the replica in this state expires before this time. */
+    private record Head(ReplicaState state, long millis) {}
+
     private final RocksDatabase database;
+    private final Map<Integer, Head> heads = new ConcurrentHashMap<>();
 
     RocksExpiries(RocksDatabase database) {
         this.database = database;
@@ -39,18 +50,33 @@ final class RocksExpiries {
     }
 
     /** Removes stale entries faster than batches create them. Runs after each batch, because only leaders search. */
-    void purgeStale(ReplicaState state, int changes) {
+    void written(@Nullable ReplicaState before, ReplicaState state, List<StoredChange> changes) {
+        long earliest = before == null ? Long.MIN_VALUE : headMillis(before);
+        for (StoredChange change : changes) {
+            earliest = Math.min(earliest, change.record().map(Record::expiresMillis).orElse(Record.NEVER));
+        }
+        heads.put(state.meta().partition(), new Head(state, earliest));
         try {
-            find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
+            find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes.size() + MIN_PURGED);
         } catch (DamagedException found) {
             LOG.debug("Skipping the expiry index cleanup of damaged partition {}", found.partition());
         }
     }
 
+    /** A state that no batch has produced, such as an installed snapshot, has an unknown head. */
+    private long headMillis(ReplicaState state) {
+        Head head = heads.get(state.meta().partition());
+        return head != null && head.state().equals(state) ? head.millis() : Long.MIN_VALUE;
+    }
+
     private Expiries find(ReplicaState state, long logTimeMillis, int limit, int maxRemoved) {
+        long headMillis = headMillis(state);
+        if (headMillis > logTimeMillis) {
+            return new Expiries(List.of(), headMillis);
+        }
         int partition = state.meta().partition();
         int keyGeneration = state.keyGeneration();
-        byte[] begin = DataKeys.begin(partition, keyGeneration);
+        byte[] begin = ExpiryKeys.first(partition, keyGeneration, headMillis);
         byte[] end = DataKeys.end(partition, keyGeneration);
         List<Due> due = new ArrayList<>();
         List<byte[]> stale = new ArrayList<>();
@@ -70,6 +96,7 @@ final class RocksExpiries {
             }
         }
         remove(stale);
+        heads.put(partition, new Head(state, due.isEmpty() ? nextMillis : due.getFirst().expiresMillis()));
         return new Expiries(due, nextMillis);
     }
 

@@ -94,6 +94,17 @@ class RocksExpiryTest {
     }
 
     @Test
+    void aRecordIsFoundThatExpiresBeforeEverythingThatWasSearched() {
+        store.write(meta(1), List.of(put("late", expiring(1, "v", 900))));
+        assertThat(store.expired(5, 500, 10)).isEqualTo(new Expiries(List.of(), 900));
+        store.write(meta(2), List.of(put("early", expiring(2, "v", 100))));
+
+        Expiries early = new Expiries(List.of(new Due(Space.KEYS, key("early"), 100)), 900);
+        assertThat(store.expired(5, 500, 10)).isEqualTo(early);
+        assertThat(store.expired(5, 500, 10)).as("until it is deleted").isEqualTo(early);
+    }
+
+    @Test
     void writesRemoveStaleEntriesWithoutASearch() throws Exception {
         List<StoredChange> puts = new ArrayList<>();
         List<StoredChange> deletes = new ArrayList<>();
