@@ -24,6 +24,9 @@ final class ChunkRing {
 
     private long end;
 
+    /** See {@link #firstEndOffset()}. */
+    private long firstEndOffset;
+
     /** Removed chunks for reuse, up to {@link #MAX_FREE_BYTES}. */
     private final Deque<PackedEntries> freeList = new ArrayDeque<>();
 
@@ -40,6 +43,15 @@ final class ChunkRing {
     /** Returns the oldest chunk; the ring must not be empty. */
     PackedEntries first() {
         return at(begin);
+    }
+
+    /** The offset of the oldest chunk's last entry, without reading that chunk; the ring must not be empty. */
+    long firstEndOffset() {
+        return firstEndOffset;
+    }
+
+    private void firstChanged() {
+        firstEndOffset = isEmpty() ? 0 : first().offset(first().last().index());
     }
 
     private PackedEntries at(long position) {
@@ -71,7 +83,9 @@ final class ChunkRing {
         }
         chunks[slot(end)] = chunk;
         firstIndexes[slot(end)] = chunk.firstIndex();
-        end++;
+        if (end++ == begin) {
+            firstChanged();
+        }
     }
 
     private void grow() {
@@ -94,6 +108,7 @@ final class ChunkRing {
         }
         chunks[slot(begin)] = null;
         begin++;
+        firstChanged();
     }
 
     void clear() {

@@ -30,6 +30,12 @@ public final class ReplicaLog {
     private LogPosition beforeSlots;
     private long offsetBeforeSlots;
 
+    /** The position and offset of the last entry. Every message needs them, and the slots are rarely in the CPU's cache. */
+    private long lastTerm;
+
+    private long lastIndex;
+    private long lastOffset;
+
     /**
      * An unpacked entry. Its offset is the cumulative size of the log up to and including it, from an arbitrary origin.
      */
@@ -39,6 +45,13 @@ public final class ReplicaLog {
         this.base = base;
         this.beforeSlots = base;
         this.durableIndex = base.index();
+        endsAt(base, 0);
+    }
+
+    private void endsAt(LogPosition position, long offset) {
+        lastTerm = position.term();
+        lastIndex = position.index();
+        lastOffset = offset;
     }
 
     public LogPosition base() {
@@ -46,7 +59,7 @@ public final class ReplicaLog {
     }
 
     public LogPosition last() {
-        return slots.isEmpty() ? beforeSlots : slots.getLast().entry().position();
+        return new LogPosition(lastTerm, lastIndex);
     }
 
     /** The last index up to which everything is on this disk. */
@@ -60,31 +73,27 @@ public final class ReplicaLog {
 
     /** Estimate of the bytes of the entries in memory. */
     public long bytes() {
-        return lastOffset() - baseOffset;
+        return lastOffset - baseOffset;
     }
 
     /** Returns the estimated size of the retained entries after {@code index}. */
     public long bytesAfter(long index) {
-        return lastOffset() - offset(index);
+        return lastOffset - offset(index);
     }
 
     private long offset(long index) {
         if (index <= base.index()) {
             return baseOffset;
         }
-        if (index >= last().index()) {
-            return lastOffset();
+        if (index >= lastIndex) {
+            return lastOffset;
         }
         return isPacked(index) ? chunk(index).offset(index) : slot(index).offset();
     }
 
-    private long lastOffset() {
-        return slots.isEmpty() ? offsetBeforeSlots : slots.getLast().offset();
-    }
-
     /** Whether the entry at this index is in memory. */
     public boolean holds(long index) {
-        return index > base.index() && index <= last().index();
+        return index > base.index() && index <= lastIndex;
     }
 
     /** The term of the entry at an index from {@link #base} to the last; -1 for any other. */
@@ -94,6 +103,9 @@ public final class ReplicaLog {
         }
         if (!holds(index)) {
             return -1;
+        }
+        if (index == lastIndex) {
+            return lastTerm;
         }
         return isPacked(index)
                 ? chunk(index).last().term()
@@ -121,8 +133,7 @@ public final class ReplicaLog {
     public List<Entry> from(long first, long maxBytes) {
         List<Entry> entries = new ArrayList<>();
         long before = offset(first - 1);
-        long last = last().index();
-        for (long index = first; index <= last; index++) {
+        for (long index = first; index <= lastIndex; index++) {
             if (!entries.isEmpty() && offset(index) - before > maxBytes) {
                 break;
             }
@@ -132,9 +143,10 @@ public final class ReplicaLog {
     }
 
     public void append(Entry entry, long sequence) {
-        Invariants.check(entry.index() == last().index() + 1, "an entry leaves a gap in the log");
-        Invariants.check(entry.previousTerm() == last().term(), "an entry's previous term does not match the log");
-        slots.add(new Slot(entry, sequence, lastOffset() + EntrySizes.of(entry)));
+        Invariants.check(entry.index() == lastIndex + 1, "an entry leaves a gap in the log");
+        Invariants.check(entry.previousTerm() == lastTerm, "an entry's previous term does not match the log");
+        endsAt(entry.position(), lastOffset + EntrySizes.of(entry));
+        slots.add(new Slot(entry, sequence, lastOffset));
     }
 
     /** Records the new sequence number of a rewritten entry. */
@@ -150,26 +162,27 @@ public final class ReplicaLog {
     /** Removes the entries from {@code index} on. */
     public void truncateFrom(long index) {
         Invariants.check(index > beforeSlots.index(), "an applied entry would be truncated");
-        while (last().index() >= index) {
-            slots.removeLast();
+        if (index <= lastIndex) {
+            slots.subList(slotPosition(index), slots.size()).clear();
+            if (slots.isEmpty()) {
+                endsAt(beforeSlots, offsetBeforeSlots);
+            } else {
+                endsAt(slots.getLast().entry().position(), slots.getLast().offset());
+            }
         }
         durableIndex = Math.min(durableIndex, index - 1);
     }
 
     /** Discards applied entries, oldest first and in whole chunks, down to {@code retainedBytes}. */
     public void trim(long appliedIndex, long retainedBytes) {
-        long end = lastOffset();
-        while (!packed.isEmpty()) {
-            PackedEntries oldest = packed.first();
-            long through = oldest.last().index();
-            if (through > appliedIndex || end - oldest.offset(through) < retainedBytes) {
-                break;
-            }
-            baseOffset = oldest.offset(through);
-            base = oldest.last();
+        while (!packed.isEmpty()
+                && lastOffset - packed.firstEndOffset() >= retainedBytes
+                && packed.first().last().index() <= appliedIndex) {
+            baseOffset = packed.firstEndOffset();
+            base = packed.first().last();
             packed.removeFirst();
         }
-        while (packed.isEmpty() && !slots.isEmpty() && end - baseOffset > retainedBytes) {
+        while (packed.isEmpty() && !slots.isEmpty() && lastOffset - baseOffset > retainedBytes) {
             Slot oldest = slots.getFirst();
             if (oldest.entry().index() > appliedIndex) {
                 break;
@@ -227,6 +240,7 @@ public final class ReplicaLog {
         base = newBase;
         beforeSlots = newBase;
         durableIndex = newBase.index();
+        endsAt(newBase, 0);
     }
 
     /** The entry must be in memory. */
@@ -247,6 +261,6 @@ public final class ReplicaLog {
     }
 
     public List<Entry> lastEntries(int limit) {
-        return from(Math.max(base.index(), last().index() - limit) + 1, Long.MAX_VALUE);
+        return from(Math.max(base.index(), lastIndex - limit) + 1, Long.MAX_VALUE);
     }
 }

@@ -6,8 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,8 @@ final class StateTable {
     private static final long ADDRESS_MASK = (1L << ADDRESS_BITS) - 1;
 
     private final long seed;
-    private final List<byte[]> chunks = new ArrayList<>();
+    private byte[][] chunks = new byte[1][];
+    private int chunkCount;
     /** The index, capacity and used length of the chunk being filled. */
     private int current;
 
@@ -120,7 +120,7 @@ final class StateTable {
     }
 
     private byte[] chunkOf(long word) {
-        return chunks.get((int) (((word & ADDRESS_MASK) - 1) >>> POSITION_BITS));
+        return chunks[(int) (((word & ADDRESS_MASK) - 1) >>> POSITION_BITS)];
     }
 
     private static int position(long word) {
@@ -163,13 +163,16 @@ final class StateTable {
 
     /** Returns the index of the new chunk. */
     private int add(int bytes) {
-        Invariants.check(chunks.size() < MAX_CHUNKS, "a memory table has too many chunks");
-        chunks.add(new byte[bytes]);
-        return chunks.size() - 1;
+        Invariants.check(chunkCount < MAX_CHUNKS, "a memory table has too many chunks");
+        if (chunkCount == chunks.length) {
+            chunks = Arrays.copyOf(chunks, 2 * chunkCount);
+        }
+        chunks[chunkCount] = new byte[bytes];
+        return chunkCount++;
     }
 
     private long write(int index, int position, Bytes key, ByteBuffer state) {
-        byte[] chunk = chunks.get(index);
+        byte[] chunk = chunks[index];
         INT.set(chunk, position, key.length());
         INT.set(chunk, position + Integer.BYTES, state.remaining());
         key.copyTo(chunk, position + HEADER_BYTES);
