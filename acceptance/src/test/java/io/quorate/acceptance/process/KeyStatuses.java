@@ -294,7 +294,7 @@ final class KeyStatuses {
         is(client.send("c1", "GET", "/ui/../health"), 404);
     }
 
-    /** The routes that the controller proxies to workers for the web page. */
+    /** The routes that the controller proxies to workers for the web console. */
     private void forThePage() {
         is(json("PUT", "/kv/page/1", "{\"value\":1}"), 201);
         is(json("PUT", "/kv/page/2?ttl=1h", "{\"value\":2}"), 201);

@@ -131,7 +131,7 @@ final class AuthFilter {
                 "The Authorization header must be Basic with a user name and password, or Bearer with a" + " token.");
     }
 
-    /** The cookie contains the token that the web page received at sign-in. */
+    /** The cookie contains the token that the web console received at sign-in. */
     private static Optional<Credentials> cookie(HttpServerRequest request) {
         String header = request.getHeader(HttpHeaders.COOKIE);
         return header == null

@@ -32,7 +32,7 @@ import tools.jackson.core.JsonGenerator;
 /** One HTTP request and its response. Confined to the event loop. */
 public final class Exchange {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
-    /** The session cookie of the web page. */
+    /** The session cookie of the web console. */
     public static final String SESSION_COOKIE = "quorate-session";
 
     private static final String CHALLENGE = "Basic realm=\"quorate\", charset=\"UTF-8\"";
@@ -267,7 +267,7 @@ public final class Exchange {
             response.putHeader(RETRY_AFTER, ONE_SECOND);
         }
         if (rejection.status() == Problem.UNAUTHENTICATED.httpStatus()) {
-            // A Basic challenge would make the browser show its own login dialog over the web page.
+            // A Basic challenge would make the browser show its own login dialog over the web console.
             response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? WEB_PAGE_CHALLENGE : CHALLENGE);
         }
         end(rejection.status(), Problems.MEDIA_TYPE, Problems.body(rejection, outcome, more));

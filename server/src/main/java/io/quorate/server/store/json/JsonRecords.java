@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>It has {@code value}, or {@code valueBase64} if the value is not UTF-8. Optional members are {@code revision},
  * {@code contentType} (which implies a raw value unless {@code form} is {@code json}), {@code modified} and {@code
- * expires} (ISO 8601), {@code origin}, and {@code key} or {@code keyBase64} if the file name is hashed. Unknown members
+ * expires} (ISO 8601), {@code origin} (the cluster or import that the record came from), and {@code key} or {@code keyBase64} if the file name is hashed. Unknown members
  * are ignored in a store's own files and rejected in imported ones.
  */
 final class JsonRecords {
