@@ -98,9 +98,9 @@ public final class Coverage {
 
     /** Whether every partition can be restored to the restore point. */
     public boolean reaches(RestorePoint point) {
-        return IntStream.range(0, point.ends().size())
+        return IntStream.range(0, point.positions().size())
                 .allMatch(partition ->
-                        chainTo(partition, point.ends().get(partition)).isPresent());
+                        chainTo(partition, point.positions().get(partition)).isPresent());
     }
 
     /** Discards the full backups and ranges that precede the given full backup. */

@@ -7,11 +7,11 @@ import java.util.List;
  * A point in time to which a cluster can be restored. It contains every write acknowledged before {@code startedMillis}
  * and no write issued after {@code endedMillis}. Both are wall-clock times of the active controller.
  *
- * @param ends the last committed entry of each partition, reported by a leader that confirmed its leadership
+ * @param positions the last committed entry of each partition, reported by a leader that confirmed its leadership
  */
-public record RestorePoint(long startedMillis, long endedMillis, List<LogPosition> ends) {
+public record RestorePoint(long startedMillis, long endedMillis, List<LogPosition> positions) {
     public RestorePoint {
-        ends = List.copyOf(ends);
+        positions = List.copyOf(positions);
     }
 
     /** The catalog page of a restore point, and its index on that page. */

@@ -76,7 +76,7 @@ public final class BackupCodecV1 {
     private static final Codec<RestorePoint> RESTORE_POINT = record(f -> new RestorePoint(
             f.field(ZIGZAG, RestorePoint::startedMillis),
             f.field(ZIGZAG, RestorePoint::endedMillis),
-            f.field(list(Limits.MAX_PARTITIONS, POSITION), RestorePoint::ends)));
+            f.field(list(Limits.MAX_PARTITIONS, POSITION), RestorePoint::positions)));
 
     public static final Codec<CatalogPage> PAGE = record(f -> new CatalogPage(
             f.field(list(MAX_ITEMS, FILE), CatalogPage::files),
@@ -130,7 +130,7 @@ public final class BackupCodecV1 {
                     f -> new CommitPositions(
                             f.field(FIXED64, CommitPositions::token),
                             f.field(FIXED64, CommitPositions::requestedNanos),
-                            f.field(POSITIONS, CommitPositions::ends))),
+                            f.field(POSITIONS, CommitPositions::positions))),
             variant(
                     3,
                     Stored.class,

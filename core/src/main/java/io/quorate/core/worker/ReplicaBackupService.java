@@ -27,7 +27,7 @@ public final class ReplicaBackupService {
         replicas.all()
                 .forEach(roles -> roles.leader()
                         .filter(Leader::isEstablished)
-                        .ifPresent(leader -> leader.backupFeed().reportEnd(round)));
+                        .ifPresent(leader -> leader.backupStream().reportCommitPosition(round)));
     }
 
     public void stop() {

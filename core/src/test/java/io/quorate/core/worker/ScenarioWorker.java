@@ -259,8 +259,8 @@ final class ScenarioWorker {
             }
             case Effect.BackUp committed ->
                 backedUp.add("entry " + committed.entry().index());
-            case Effect.ReportEnd reported ->
-                backedUp.add("end " + reported.end().index());
+            case Effect.ReportCommitPosition reported ->
+                backedUp.add("end " + reported.position().index());
             case Effect.PullDone done ->
                 pulled = "compared %d behind %d repaired %d"
                         .formatted(done.partitions(), done.behind(), done.repaired());

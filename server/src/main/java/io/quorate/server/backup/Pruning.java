@@ -70,9 +70,9 @@ public final class Pruning {
     }
 
     private void retain(RestorePoint point) {
-        for (int partition = 0; partition < point.ends().size(); partition++) {
+        for (int partition = 0; partition < point.positions().size(); partition++) {
             FullCopy copy = catalog.coverage()
-                    .chainTo(partition, point.ends().get(partition))
+                    .chainTo(partition, point.positions().get(partition))
                     .orElseThrow()
                     .copy();
             oldest.merge(partition, copy, BinaryOperator.minBy(Comparator.comparing(FullCopy::position)));

@@ -79,7 +79,7 @@ public final class Replay implements AutoCloseable {
             partitions.put(
                     number,
                     new Partition(catalog.coverage()
-                            .chainTo(number, point.ends().get(number))
+                            .chainTo(number, point.positions().get(number))
                             .orElseThrow(() -> gap(catalog, number))));
         }
         try {
@@ -87,7 +87,7 @@ public final class Replay implements AutoCloseable {
             partitions.forEach((number, partition) -> {
                 // A catalog page may have been deleted since the chain was found.
                 if (partition.chain.copy().position().index() + partition.read.cardinality()
-                        != point.ends().get(number).index()) {
+                        != point.positions().get(number).index()) {
                     throw gap(catalog, number);
                 }
             });
@@ -104,7 +104,7 @@ public final class Replay implements AutoCloseable {
         return new Replay(
                 catalog,
                 point,
-                IntStream.range(0, point.ends().size()).boxed().toList(),
+                IntStream.range(0, point.positions().size()).boxed().toList(),
                 prefix,
                 Path.of(System.getProperty("java.io.tmpdir")));
     }

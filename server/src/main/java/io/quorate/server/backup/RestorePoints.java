@@ -62,13 +62,13 @@ public final class RestorePoints {
                 ? -1
                 : restorable.point().endedMillis()
                         - spans.getLast().last().point().endedMillis();
-        // If two restore points have equal ends, nothing was committed in between, so the first covers the interval.
+        // If two restore points have equal positions, nothing was committed in between, so the first covers the interval.
         if (stepMillis < 0
                 || (stepMillis > GAP_MILLIS
                         && !restorable
                                 .point()
-                                .ends()
-                                .equals(spans.getLast().last().point().ends()))) {
+                                .positions()
+                                .equals(spans.getLast().last().point().positions()))) {
             spans.add(new Span(restorable, restorable, 1));
         } else {
             Span last = spans.removeLast();
@@ -79,12 +79,12 @@ public final class RestorePoints {
 
     /**
      * Whether a restore point is a duplicate or was written late. After a backward clock step, restore points have an
-     * old time but new ends.
+     * old time but new positions.
      */
     private static boolean isSuperseded(RestorePoint point, RestorePoint last) {
         return point.endedMillis() <= last.endedMillis()
-                && IntStream.range(0, point.ends().size())
-                        .allMatch(i -> point.ends().get(i).compareTo(last.ends().get(i)) <= 0);
+                && IntStream.range(0, point.positions().size())
+                        .allMatch(i -> point.positions().get(i).compareTo(last.positions().get(i)) <= 0);
     }
 
     public List<Span> spans() {

@@ -54,7 +54,7 @@ final class BackedUpCluster {
     final MemoryStorage storage = new MemoryStorage();
     final Archive archive = new Archive("the target", storage, new BackupFormatV1(Optional.empty()));
 
-    /** The expected result of a restore, by the ends of its restore point. */
+    /** The expected result of a restore, by the positions of its restore point. */
     final Map<List<LogPosition>, List<KeyedRecord>> states = new HashMap<>();
 
     long wallMillis = System.currentTimeMillis();
@@ -67,7 +67,7 @@ final class BackedUpCluster {
     private final Random random;
     private final BackupPlan plan = new BackupPlan("the target", EVERY_SECONDS * 1_000, 1, 0);
     private final List<SortedMap<Bytes, Record>> keys = List.of(new TreeMap<>(), new TreeMap<>());
-    private final List<LogPosition> ends = new ArrayList<>(Collections.nCopies(PARTITIONS, LogPosition.START));
+    private final List<LogPosition> positions = new ArrayList<>(Collections.nCopies(PARTITIONS, LogPosition.START));
     private final Map<String, BackupFile> stored = new TreeMap<>();
     private @Nullable CatalogWriter writer;
     private String problem = "";
@@ -121,7 +121,7 @@ final class BackedUpCluster {
     void write() {
         Bytes key = Bytes.utf8("k" + random.nextInt(30));
         int partition = new Partitioning(PARTITIONS).of(key);
-        LogPosition last = ends.get(partition);
+        LogPosition last = positions.get(partition);
         Record record = new Record(
                 Value.json("v" + random.nextInt()), new Revision(term, last.index() + 1), wallMillis, Record.NEVER, "");
         int dice = random.nextInt(400);
@@ -140,7 +140,7 @@ final class BackedUpCluster {
             keys.get(partition).put(key, record);
         }
         Entry entry = new Entry(term, last.index() + 1, last.term(), wallMillis, 0, List.of(change));
-        ends.set(partition, entry.position());
+        positions.set(partition, entry.position());
         spool.add(partition, entry);
     }
 
@@ -157,9 +157,9 @@ final class BackedUpCluster {
                         spool.names().size() > 5,
                         problem),
                 now);
-        rounds.received(new BackupMessage.CommitPositions(token, nanos, Map.of(0, ends.get(0), 1, ends.get(1))), now);
+        rounds.received(new BackupMessage.CommitPositions(token, nanos, Map.of(0, positions.get(0), 1, positions.get(1))), now);
         states.put(
-                List.copyOf(ends),
+                List.copyOf(positions),
                 IntStream.range(0, PARTITIONS).boxed().flatMap(this::records).toList());
         problem = attempt(spool::flush) + attempt(() -> upload(round));
         if (!attempt(() -> catalog(now)).isEmpty()) {
@@ -187,7 +187,7 @@ final class BackedUpCluster {
                         .map(each -> new KeyRecordsV1.KeyRecord(Space.KEYS, each.key(), each.record()));
                 BackupFile copy = archive.copy(
                         partition,
-                        ends.get(partition),
+                        positions.get(partition),
                         wallMillis,
                         new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}),
                         _ -> {});

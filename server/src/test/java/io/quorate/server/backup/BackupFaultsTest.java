@@ -63,7 +63,7 @@ class BackupFaultsTest {
             }
             return records;
         });
-        assertThat(restored).isEqualTo(cluster.states.get(point.ends()));
+        assertThat(restored).isEqualTo(cluster.states.get(point.positions()));
     }
 
     private void assertExactAndUpToDate() {
@@ -154,11 +154,11 @@ class BackupFaultsTest {
         RestorePoints points = new RestorePoints(verified());
         assertThat(points.at(Optional.of(twice), OptionalInt.of(1))
                         .point()
-                        .ends()
+                        .positions()
                         .getFirst())
                 .isLessThan(points.at(Optional.of(twice), OptionalInt.of(2))
                         .point()
-                        .ends()
+                        .positions()
                         .getFirst());
         assertExactAndUpToDate();
     }

@@ -52,8 +52,8 @@ class IdleBackupTest {
         cluster.run(2);
 
         assertThat(at(beforeMillis).endedMillis()).isEqualTo(beforeMillis);
-        assertThat(at(beforeMillis + 999).ends()).isEqualTo(idle.ends());
-        assertThat(at(beforeMillis + 1_000).ends()).isNotEqualTo(idle.ends());
+        assertThat(at(beforeMillis + 999).positions()).isEqualTo(idle.positions());
+        assertThat(at(beforeMillis + 1_000).positions()).isNotEqualTo(idle.positions());
     }
 
     @Test

@@ -436,7 +436,7 @@ public final class SimulatedWorker {
             case Effect.ReportNow _ -> heartbeats.sendSoon();
             case Effect.StoreWork work -> store.submit(work);
             case Effect.SyncStore sync -> store.sync(sync);
-            case Effect.BackUp _, Effect.ReportEnd _ -> {}
+            case Effect.BackUp _, Effect.ReportCommitPosition _ -> {}
             case Effect.PullDone done -> {
                 if (done.repaired() > 0) {
                     throw new Violation(

@@ -168,7 +168,7 @@ public final class BackupScheduler {
     }
 
     public void received(CommitPositions reply, Now now) {
-        reply.ends().forEach((partition, end) -> {
+        reply.positions().forEach((partition, end) -> {
             if (reply.token() == token && partition < partitions.size()) {
                 partitions.get(partition).end = end;
                 partitions.get(partition).missedRounds = 0;
@@ -218,7 +218,7 @@ public final class BackupScheduler {
     private void reached(RestorePoint point) {
         newest = Optional.of(point);
         for (int number = 0; number < partitions.size(); number++) {
-            coverage.chainTo(number, point.ends().get(number)).ifPresent(chain -> coverage.discardBefore(chain.copy()));
+            coverage.chainTo(number, point.positions().get(number)).ifPresent(chain -> coverage.discardBefore(chain.copy()));
         }
     }
 

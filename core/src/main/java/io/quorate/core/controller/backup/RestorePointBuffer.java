@@ -58,12 +58,12 @@ final class RestorePointBuffer {
                 .mapToLong(end -> now.millisSince(end.requestedNanos()))
                 .max()
                 .orElseThrow();
-        List<LogPosition> ends =
+        List<LogPosition> positions =
                 received.values().stream().map(CommitPosition::position).toList();
         // Both times are rounded outwards.
-        buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, ends));
-        repeats = ends.equals(lastPositions) ? repeats + 1 : 0;
-        lastPositions = ends;
+        buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions));
+        repeats = positions.equals(lastPositions) ? repeats + 1 : 0;
+        lastPositions = positions;
         received.clear();
         if (buffered.size() * partitions > MAX_BUFFERED_POSITIONS) {
             buffered = new ArrayList<>(IntStream.iterate(0, i -> i < buffered.size(), i -> i + 2)
@@ -90,7 +90,7 @@ final class RestorePointBuffer {
     /** Returns the last buffered point with the same positions as a written one. */
     Optional<RestorePoint> lastRepeating(RestorePoint written) {
         return buffered.stream()
-                .takeWhile(point -> !flushing && point.ends().equals(written.ends()))
+                .takeWhile(point -> !flushing && point.positions().equals(written.positions()))
                 .reduce((_, later) -> later);
     }
 

@@ -42,7 +42,7 @@ import java.util.List;
  * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
  * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
- *     BackupFeed} streams committed entries to a backup.
+ *     BackupStream} streams committed entries to a backup.
  * </ul>
  */
 public final class Leader {
@@ -65,7 +65,7 @@ public final class Leader {
     private final Watches watches;
     private final Feeds feeds;
     private final ExpirySweeper sweeper;
-    private final BackupFeed backupFeed;
+    private final BackupStream backupStream;
     private final BarrierQueue barrierQueue;
     private final long barrier;
     private boolean established;
@@ -90,7 +90,7 @@ public final class Leader {
         this.watches = new Watches(replica, context, lease, barrier);
         this.feeds = new Feeds(replica, context, lease);
         this.sweeper = new ExpirySweeper(replica, context, batch, notifications);
-        this.backupFeed = new BackupFeed(replica, context, lease);
+        this.backupStream = new BackupStream(replica, context, lease);
         this.barrierQueue = new BarrierQueue(replica, context);
         updateLearners(directive.learners());
     }
@@ -115,8 +115,8 @@ public final class Leader {
         return replicator;
     }
 
-    public BackupFeed backupFeed() {
-        return backupFeed;
+    public BackupStream backupStream() {
+        return backupStream;
     }
 
     public boolean isEstablished() {
@@ -198,7 +198,7 @@ public final class Leader {
     public void applied(Entry entry) {
         batch.applied(entry);
         sweeper.applied(entry);
-        backupFeed.emitApplied();
+        backupStream.emitApplied();
     }
 
     public void handleReply(Replication.Reply reply) {

@@ -53,7 +53,7 @@ public sealed interface Effect {
     record BackUp(int partition, Entry entry) implements Effect {}
 
     /** Reply to a backup round with the partition's last committed position. */
-    record ReportEnd(BackupMessage.Round round, int partition, LogPosition end) implements Effect {}
+    record ReportCommitPosition(BackupMessage.Round round, int partition, LogPosition position) implements Effect {}
 
     /** Send the next heartbeat at once. */
     record ReportNow() implements Effect {}

@@ -20,13 +20,13 @@ class BackupProblemsTest {
     private long millis;
 
     private void run(int count, Integer... answering) {
-        Map<Integer, LogPosition> ends =
+        Map<Integer, LogPosition> positions =
                 Stream.of(answering).collect(Collectors.toMap(partition -> partition, _ -> LogPosition.START));
         for (int round = 0; round < count; round++) {
             millis += BackupScheduler.ROUND_MILLIS;
             Now now = new Now(millis * Now.NANOS_PER_MILLI, millis);
             rounds.nextRound(ClusterMap.EMPTY, now);
-            rounds.received(new CommitPositions(TOKEN, now.monotonicNanos(), ends), now);
+            rounds.received(new CommitPositions(TOKEN, now.monotonicNanos(), positions), now);
         }
     }
 

@@ -99,8 +99,8 @@ final class BackupCoordinator implements BackupService {
 
     void received(String worker, BackupMessage message) {
         switch (message) {
-            case BackupMessage.CommitPositions ends ->
-                backup.ifPresent(running -> running.scheduler.received(ends, loop.now()));
+            case BackupMessage.CommitPositions positions ->
+                backup.ifPresent(running -> running.scheduler.received(positions, loop.now()));
             case BackupMessage.Stored stored ->
                 backup.ifPresent(running -> running.scheduler.received(worker, stored, loop.now()));
             case BackupMessage.Stopped _ -> stopped.add(worker);
@@ -176,7 +176,7 @@ final class BackupCoordinator implements BackupService {
     private void restore(
             String target, RestorePoint.Location location, RestorePoint point, Consumer<Optional<String>> callback) {
         Optional<Restore> before = state.backup().restore();
-        int partitions = point.ends().size();
+        int partitions = point.positions().size();
         if (partitions != state.partitions().size()) {
             callback.accept(Optional.of("The backup has " + partitions + " partitions, but this cluster has "
                     + state.partitions().size() + ". Create the new cluster with PARTITIONS=" + partitions + "."));

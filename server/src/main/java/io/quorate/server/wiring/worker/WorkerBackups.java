@@ -15,7 +15,7 @@ final class WorkerBackups {
     final RestoreRunner restorer;
 
     private final PeerLinks links;
-    private final IdentityHashMap<BackupMessage.Round, BackupMessage.CommitPositions> ends = new IdentityHashMap<>();
+    private final IdentityHashMap<BackupMessage.Round, BackupMessage.CommitPositions> positions = new IdentityHashMap<>();
     private String controller = "";
     private boolean roundReceived;
 
@@ -44,20 +44,20 @@ final class WorkerBackups {
         }
     }
 
-    void reportEnd(Effect.ReportEnd end) {
-        ends.computeIfAbsent(
-                        end.round(),
+    void reportCommitPosition(Effect.ReportCommitPosition report) {
+        positions.computeIfAbsent(
+                        report.round(),
                         round -> new BackupMessage.CommitPositions(
                                 round.token(), round.requestedNanos(), new TreeMap<>()))
-                .ends()
-                .put(end.partition(), end.end());
+                .positions()
+                .put(report.partition(), report.position());
     }
 
     /** Sends this iteration's log end positions together. All entries up to them have been spooled by now. */
     void iterationEnded() {
-        if (!ends.isEmpty()) {
-            ends.values().forEach(this::reply);
-            ends.clear();
+        if (!positions.isEmpty()) {
+            positions.values().forEach(this::reply);
+            positions.clear();
         }
         if (roundReceived) {
             roundReceived = false;

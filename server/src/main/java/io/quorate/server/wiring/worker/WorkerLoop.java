@@ -214,7 +214,7 @@ final class WorkerLoop implements StoreExecutor.Core {
             case Effect.ReleaseLog release -> disk.log().release(release.belowSequence());
             case Effect.SendRequest send -> out.request(send.worker(), send.request());
             case Effect.BackUp committed -> workerBackups.uploader.add(committed.partition(), committed.entry());
-            case Effect.ReportEnd end -> workerBackups.reportEnd(end);
+            case Effect.ReportCommitPosition report -> workerBackups.reportCommitPosition(report);
             case Effect.SendReply own
             when own.worker().equals(disk.identity().worker()) -> workerBackups.restorer.replied(own.reply());
             case Effect.SendReply send -> out.reply(send.worker(), send.reply());

@@ -12,7 +12,7 @@ import io.quorate.core.replica.state.WorkerContext;
 import java.util.Map;
 
 /** Streams a leader's committed entries to the backup and reports its commit position. */
-public final class BackupFeed {
+public final class BackupStream {
     private static final long CONFIRM_NANOS = 2_000 * Now.NANOS_PER_MILLI;
 
     private final Replica replica;
@@ -20,7 +20,7 @@ public final class BackupFeed {
     private final Lease lease;
     private long lastEmitted;
 
-    BackupFeed(Replica replica, WorkerContext context, Lease lease) {
+    BackupStream(Replica replica, WorkerContext context, Lease lease) {
         this.replica = replica;
         this.context = context;
         this.lease = lease;
@@ -47,10 +47,10 @@ public final class BackupFeed {
     }
 
     /** Reports the last committed entry once the lease confirms it; a deposed leader would omit acknowledged writes. */
-    public void reportEnd(BackupMessage.Round round) {
+    public void reportCommitPosition(BackupMessage.Round round) {
         emitApplied();
         Effect end =
-                new Effect.ReportEnd(round, replica.partition, replica.table().applied());
+                new Effect.ReportCommitPosition(round, replica.partition, replica.table().applied());
         lease.confirm(new Lease.Claim(
                 Origin.NONE, context.nanos(), context.nanos() + CONFIRM_NANOS, () -> context.emit(end), _ -> {}));
     }
