@@ -38,7 +38,7 @@ class SalvageIT {
                             "after a loss of replicas, without w3, w4");
             assertThat(machines.directory("c1").resolve(".quorate/audit.log"))
                     .content()
-                    .contains("recovered", "lost controllers", "lost replicas, gone [w3, w4]");
+                    .contains("recovered", "lost controllers", "lost replicas, removed workers [w3, w4]");
         }
     }
 

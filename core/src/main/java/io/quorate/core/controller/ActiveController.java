@@ -150,7 +150,7 @@ final class ActiveController {
                 partitions.index(),
                 partitions.replacement(),
                 partitions::tracker,
-                settings.movesAtOnce());
+                settings.maxConcurrentMoves());
         this.mapSender = new MapSender(state, workers, maps);
         this.events = new RecentEvents(settings.id(), state, now);
         this.lastCheckNanos = now.monotonicNanos();

@@ -226,7 +226,7 @@ public final class WorkerCore {
         replicas.find(partition).ifPresent(replica -> replica.corruptionRepair().found());
     }
 
-    /** A memory table was flushed to the store. */
+    /** A memtable was flushed to the store. */
     public void flushed(int partition, FrozenTable table, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(held -> held.replica().table().flushed(table));

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Lists a page of a worker's keys by merging the memory tables over the store. */
+/** Lists a page of a worker's keys by merging the memtables over the store. */
 public final class KeyListing {
     private final KeyValueStore store;
     private final KeyQuery query;

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  * Rebalances a healthy cluster. Leadership returns to each partition's preferred leader, the first member of its
  * configuration, as in Kafka. Preferred leaders and replicas are then spread evenly over workers, zones and regions.
  *
- * <p>MOVES_AT_ONCE limits the rate, and within a region leadership moves only when the logs are equal.
+ * <p>{@code maxConcurrentMoves} limits the rate, and within a region leadership moves only when the logs are equal.
  */
 public final class Balancer {
-    /** One leadership transfer per this many partitions may run at once, but at least MOVES_AT_ONCE. */
+    /** One leadership transfer per this many partitions may run at once, but at least {@code maxConcurrentMoves}. */
     private static final int PARTITIONS_PER_TRANSFER = 32;
 
     /** The minimum age of a term before its leadership is transferred for balance. */
@@ -45,7 +45,7 @@ public final class Balancer {
     private final PartitionIndex index;
     private final Replacement replacement;
     private final IntFunction<PartitionTracker> trackers;
-    private final int movesAtOnce;
+    private final int maxConcurrentMoves;
     private final PlacementPenalty penalty;
 
     public Balancer(
@@ -54,18 +54,18 @@ public final class Balancer {
             PartitionIndex index,
             Replacement replacement,
             IntFunction<PartitionTracker> trackers,
-            int movesAtOnce) {
+            int maxConcurrentMoves) {
         this.state = state;
         this.workers = workers;
         this.index = index;
         this.replacement = replacement;
         this.trackers = trackers;
-        this.movesAtOnce = movesAtOnce;
+        this.maxConcurrentMoves = maxConcurrentMoves;
         this.penalty = new PlacementPenalty(workers.leaderRegion());
     }
 
     public void propose(Now now, MetadataBatch batch) {
-        if (!clusterIsStable() || !hasCapacity(batch, movesAtOnce)) {
+        if (!clusterIsStable() || !hasCapacity(batch, maxConcurrentMoves)) {
             return;
         }
         List<RegisteredWorker> stable = workers.healthyWorkers().stream()
@@ -139,7 +139,7 @@ public final class Balancer {
     }
 
     private int maxConcurrentTransfers() {
-        return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_TRANSFER);
+        return Math.max(maxConcurrentMoves, state.partitions().size() / PARTITIONS_PER_TRANSFER);
     }
 
     private void electPreferredLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
@@ -231,7 +231,7 @@ public final class Balancer {
             return;
         }
         for (PartitionState partition : state.partitions().values()) {
-            if (!hasCapacity(batch, movesAtOnce)) {
+            if (!hasCapacity(batch, maxConcurrentMoves)) {
                 return;
             }
             if (partition.move().isEmpty()) {

@@ -20,7 +20,7 @@ public record ControllerSettings(
         long heartbeatIntervalMillis,
         long heartbeatTimeoutMillis,
         long checkIntervalMillis,
-        int movesAtOnce,
+        int maxConcurrentMoves,
         String leaderRegion) {
     public static final int DEFAULT_PARTITIONS = 64;
 

@@ -30,7 +30,7 @@ public final class MemoryRange {
     }
 
     private final long logTimeMillis;
-    /** The memory tables, oldest first. */
+    /** The memtables, oldest first. */
     private final List<MemTable> layers;
 
     /** The keys whose records in the store are obsolete. */

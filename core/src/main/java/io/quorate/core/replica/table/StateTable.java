@@ -163,7 +163,7 @@ final class StateTable {
 
     /** Returns the index of the new chunk. */
     private int add(int bytes) {
-        Invariants.check(chunkCount < MAX_CHUNKS, "a memory table has too many chunks");
+        Invariants.check(chunkCount < MAX_CHUNKS, "a memtable has too many chunks");
         if (chunkCount == chunks.length) {
             chunks = Arrays.copyOf(chunks, 2 * chunkCount);
         }

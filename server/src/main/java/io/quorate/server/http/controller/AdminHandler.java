@@ -157,7 +157,7 @@ final class AdminHandler {
                         ActiveControllerProxy.notActive(service.status().activeController()));
             }
             Salvage plan = response(service.salvagePlan());
-            exchange.auditDetail("lost " + plan.lost() + ", gone " + request.gone() + ", partitions "
+            exchange.auditDetail("lost " + plan.lost() + ", removed workers " + request.gone() + ", partitions "
                     + plan.losses().stream().map(Salvage.Loss::partition).toList());
             service.submit(request, onSuccess(exchange, () -> respond(exchange, plan)));
         });

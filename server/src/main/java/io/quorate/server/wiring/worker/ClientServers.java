@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** A worker's HTTP server and its optional Redis server. */
 final class ClientServers {
-    /** The HTTP and Redis receive buffers may each use this fraction (1/n) of the working memory. */
+    /** The HTTP and Redis receive buffers may each use this fraction (1/n) of the memory for requests in flight. */
     private static final int RECEIVE_BUFFER_DIVISOR = 4;
 
     private final WorkerHttp http;

@@ -36,7 +36,7 @@ public final class WorkerMeters {
                 "quorate.store.read.bytes",
                 "Bytes read while scrubbing the store for corruption.",
                 current -> current.store().bytesRead());
-        meters.gauge("quorate.table.bytes", "Size of the memory tables and read caches.", WorkerStats::tableBytes);
+        meters.gauge("quorate.table.bytes", "Size of the memtables and read caches.", WorkerStats::tableBytes);
         meters.gauge(
                 "quorate.remembered",
                 "Number of idempotency keys and client sessions in this worker's replicas.",

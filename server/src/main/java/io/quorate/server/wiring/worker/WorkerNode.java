@@ -51,7 +51,7 @@ public final class WorkerNode {
     private static final long DRAIN_NANOS = 3_000 * Now.NANOS_PER_MILLI;
     private static final long FLUSH_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
-    /** The send queue for one peer may use this fraction (1/n) of the working memory. */
+    /** The send queue for one peer may use this fraction (1/n) of the memory for requests in flight. */
     private static final int PEER_QUEUE_DIVISOR = 8;
 
     private static final Duration CLIENT_GRACE = Duration.ofMillis(500);

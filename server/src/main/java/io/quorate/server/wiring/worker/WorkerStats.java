@@ -9,7 +9,7 @@ import io.quorate.server.redis.pubsub.PubSubMetrics;
  *
  * @param partitionsHeld replicas on this worker
  * @param partitionsLed replicas that are leaders
- * @param tableBytes the size of memory tables and read caches
+ * @param tableBytes the size of memtables and read caches
  * @param idempotencyRecords idempotency keys and sessions in all replicas
  * @param logBytes the size of the shared log's segments
  * @param freeBytes free disk space, or -1 if unknown
