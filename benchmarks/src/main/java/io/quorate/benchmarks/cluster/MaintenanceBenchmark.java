@@ -102,7 +102,7 @@ public final class MaintenanceBenchmark {
                 baseline,
                 listener -> clients.run(WRITES, new Timing(Duration.ZERO, TIMEOUT, perSecond), listener),
                 work);
-        events.accept(transfer.meanwhile().text());
+        events.accept(transfer.during().text());
         summaryRows.add(SummaryRow.atLeast(
                 "Speed of the %s of %.0f MiB".formatted(name, mebibytes),
                 transfer.megabytesPerSecond(),

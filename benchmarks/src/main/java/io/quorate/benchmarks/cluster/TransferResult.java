@@ -11,23 +11,23 @@ import java.util.function.Function;
  * The measurement of a data transfer under write load.
  *
  * @param mebibytes the size of the copied keys and values
- * @param calm the client results before the transfer
- * @param meanwhile the client results during the transfer
+ * @param baseline the client results before the transfer
+ * @param during the client results during the transfer
  */
-public record TransferResult(double mebibytes, double seconds, LoadResult calm, LoadResult meanwhile) {
+public record TransferResult(double mebibytes, double seconds, LoadResult baseline, LoadResult during) {
     private static final double MEGA_PER_MEBI = 1.048576;
 
     /** Runs the transfer and keeps the clients writing until it completes. */
     static TransferResult measure(
-            double mebibytes, LoadResult calm, Function<MeasurementListener, LoadResult> clients, Runnable work) {
+            double mebibytes, LoadResult baseline, Function<MeasurementListener, LoadResult> clients, Runnable work) {
         long startNanos = System.nanoTime();
         CompletableFuture<Double> seconds = CompletableFuture.supplyAsync(() -> {
             work.run();
             return (System.nanoTime() - startNanos) / 1e9;
         });
-        LoadResult meanwhile = clients.apply(new Until(seconds));
+        LoadResult during = clients.apply(new Until(seconds));
         try {
-            return new TransferResult(mebibytes, seconds.join(), calm, meanwhile);
+            return new TransferResult(mebibytes, seconds.join(), baseline, during);
         } catch (CompletionException e) {
             throw new IllegalStateException("The data transfer failed: " + e.getCause(), e);
         }
@@ -48,7 +48,7 @@ public record TransferResult(double mebibytes, double seconds, LoadResult calm, 
 
     /** Returns the p99 write latency during the transfer, relative to the baseline. */
     public double slowdown() {
-        return meanwhile.latency().p99() / calm.latency().p99();
+        return during.latency().p99() / baseline.latency().p99();
     }
 
     public String text() {
@@ -57,7 +57,7 @@ public record TransferResult(double mebibytes, double seconds, LoadResult calm, 
                 "%.0f MiB copied in %.1f s; p99 write latency %.1f ms, baseline %.1f ms",
                 mebibytes,
                 seconds,
-                meanwhile.latency().p99() / 1_000,
-                calm.latency().p99() / 1_000);
+                during.latency().p99() / 1_000,
+                baseline.latency().p99() / 1_000);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * <p>At most half of the heap is budgeted, because the garbage collector needs the other half. Memory outside the heap
  * is for RocksDB, buffers and the JVM itself.
  *
- * @param tableBytes for recent keys and read caches; at most MEMORY
+ * @param tableBytes for memtables and read caches; at most MEMORY
  * @param workBytes for requests, log entries and messages in flight
  * @param storeBytes for RocksDB, outside the heap
  */

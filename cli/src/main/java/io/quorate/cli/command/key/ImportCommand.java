@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         description = {
-            "Imports an export, or a data directory of STORAGE=json or of Quorate's Python predecessor: values,"
+            "Imports an export, or a data directory of STORAGE=json or of Quorate's Python prototype: values,"
                     + " content types and remaining TTLs.",
             "FILE may also be redis://HOST:PORT/DATABASE, a CSV file, or the output of 'etcdctl get -w"
                     + " json' or 'consul kv export'.",

@@ -25,7 +25,7 @@ final class TransferLocation {
             names = "--folder",
             paramLabel = "DIR",
             description = "Instead of FILE: a directory with one JSON file per key, as written by STORAGE=json and by"
-                    + " Quorate's Python predecessor.")
+                    + " Quorate's Python prototype.")
     private @Nullable String directory;
 
     /** Requires exactly one of FILE and {@code --folder}. */

@@ -36,7 +36,7 @@ public final class Exchange {
     public static final String SESSION_COOKIE = "quorate-session";
 
     private static final String CHALLENGE = "Basic realm=\"quorate\", charset=\"UTF-8\"";
-    private static final String WEB_PAGE_CHALLENGE = "Bearer realm=\"quorate\"";
+    private static final String CONSOLE_CHALLENGE = "Bearer realm=\"quorate\"";
     private static final CharSequence RETRY_AFTER = HttpHeaders.createOptimized("Retry-After");
     private static final CharSequence ONE_SECOND = HttpHeaders.createOptimized("1");
     private static final CharSequence NOSNIFF_NAME = HttpHeaders.createOptimized("X-Content-Type-Options");
@@ -268,7 +268,7 @@ public final class Exchange {
         }
         if (rejection.status() == Problem.UNAUTHENTICATED.httpStatus()) {
             // A Basic challenge would make the browser show its own login dialog over the web console.
-            response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? WEB_PAGE_CHALLENGE : CHALLENGE);
+            response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? CONSOLE_CHALLENGE : CHALLENGE);
         }
         end(rejection.status(), Problems.MEDIA_TYPE, Problems.body(rejection, outcome, more));
     }
