@@ -37,8 +37,8 @@ CONSTANTS
 
 Rules == {
     "LeadOnce", "AckConfirmed", "AckOfTerm", "HigherTermEndsOlder", "DiskIsNamed",
-    "LostDiskRemains", "CreatedWithFloor", "KeptAreFenced", "EstablishPresent",
-    "ElectPresent", "DropUnneeded", "LeaderDiskCounts", "LeaderIsMember", "BarrierFirst",
+    "LostDiskRemains", "CreatedWithMinTerm", "RetainedAreFenced", "EstablishInCurrentTerm",
+    "ElectInCurrentTerm", "DropUnneeded", "LeaderDiskCounts", "LeaderIsMember", "BarrierFirst",
     "HeldSnapshotIgnored", "AckAfterSync", "TermSurvives", "FenceQuorum",
     "SequenceIsReported", "StartIsConfirmed"}   \* these two are rules of Restores.tla
 
@@ -121,7 +121,7 @@ Counted(members) ==
 FenceQuorumOf(members) ==
     Cardinality(Counted(members)) - WriteQuorum + (IF Keeps("FenceQuorum") THEN 1 ELSE 0)
 
-KeptNow == IF Keeps("KeptAreFenced") \/ kept = {} THEN kept ELSE {CHOOSE t \in kept : \A u \in kept : t <= u}
+KeptNow == IF Keeps("RetainedAreFenced") \/ kept = {} THEN kept ELSE {CHOOSE t \in kept : \A u \in kept : t <= u}
 
 (* The recipients of the current term's fence [2]. *)
 Fenced == terms[started].members \cup UNION {terms[t].members : t \in KeptNow}
@@ -205,8 +205,8 @@ StartTermWith(members) ==
     /\ started' = started + 1
     /\ terms' = [terms EXCEPT
             ![started + 1] = [members |-> members, leader |-> Nobody],
-            ![started] = IF @.leader = Nobody /\ Keeps("ElectPresent") THEN NoTerm ELSE @]
-    /\ answers' = IF Keeps("ElectPresent") THEN {} ELSE answers
+            ![started] = IF @.leader = Nobody /\ Keeps("ElectInCurrentTerm") THEN NoTerm ELSE @]
+    /\ answers' = IF Keeps("ElectInCurrentTerm") THEN {} ELSE answers
     /\ UNCHANGED <<kept, replica, led, committed>>
 
 (* A term may start at any time, with the current or a retained            *)
@@ -232,7 +232,7 @@ Replace(old, w) ==
 (* if a member of the term's configuration has it [3]. The election applies *)
 (* only while its term is the highest.                                      *)
 Elect(t, w) ==
-    /\ IF Keeps("ElectPresent") THEN t = started ELSE t \in 1..started
+    /\ IF Keeps("ElectInCurrentTerm") THEN t = started ELSE t \in 1..started
     /\ terms[t].leader = Nobody
     /\ \E those \in SUBSET {a \in answers : a.term = t} :
         /\ Complete({a.member : a \in those})
@@ -242,13 +242,13 @@ Elect(t, w) ==
             /\ \A b \in those : NotAfter(b.last, a.last)
             /\ terms' = [terms EXCEPT ![t].leader = <<w, a.member[2], incarnation[w]>>]
     /\ kept' = kept \cup {t}
-    /\ answers' = IF Keeps("ElectPresent") THEN {} ELSE answers
+    /\ answers' = IF Keeps("ElectInCurrentTerm") THEN {} ELSE answers
     /\ UNCHANGED <<started, replica, led, committed, spent>>
 
 (* The leader has reported that its barrier is committed. If its term is  *)
 (* still the highest, only its configuration is retained from now on [5]. *)
 Establish(t) ==
-    /\ IF Keeps("EstablishPresent") THEN t = started ELSE t \in 1..started
+    /\ IF Keeps("EstablishInCurrentTerm") THEN t = started ELSE t \in 1..started
     /\ kept # {t}
     /\ t \in kept
     /\ led[t].commit > 0
@@ -275,7 +275,7 @@ Create(w) ==
     /\ ~held[w]
     /\ Member(w) \in Fenced \/ (spent.moves < MaxMoves /\ terms[started].leader # Nobody)
     /\ held' = [held EXCEPT ![w] = TRUE]
-    /\ term' = [term EXCEPT ![w] = IF Keeps("CreatedWithFloor") THEN Max({@, started}) ELSE @]
+    /\ term' = [term EXCEPT ![w] = IF Keeps("CreatedWithMinTerm") THEN Max({@, started}) ELSE @]
     /\ UNCHANGED <<decided, disk, incarnation, log, onDisk, leads, confirmed, dropTerm, led, committed, spent>>
 
 (* A replica is dropped only by directive. Its term stays on disk [18]. *)
@@ -283,7 +283,7 @@ Drop(w) ==
     /\ held[w]
     /\ term[w] <= dropTerm[w]
     /\ held' = [held EXCEPT ![w] = FALSE]
-    /\ term' = [term EXCEPT ![w] = IF Keeps("CreatedWithFloor") THEN dropTerm[w] ELSE 0]
+    /\ term' = [term EXCEPT ![w] = IF Keeps("CreatedWithMinTerm") THEN dropTerm[w] ELSE 0]
     /\ log' = [log EXCEPT ![w] = <<>>]
     /\ onDisk' = [onDisk EXCEPT ![w] = <<>>]
     /\ leads' = [leads EXCEPT ![w] = FALSE]
@@ -554,6 +554,6 @@ View == <<started, kept, answers, replica, committed, spent,
     [t \in Term |-> IF t \notin kept /\ IsOver(t) /\ Keeps("AckOfTerm") THEN NoTerm ELSE terms[t]],
     [t \in Term |->
         IF \E w \in Worker : leads[w] /\ term[w] = t THEN led[t]
-        ELSE IF IsOver(t) /\ Keeps("AckOfTerm") /\ Keeps("EstablishPresent") THEN NotLed
+        ELSE IF IsOver(t) /\ Keeps("AckOfTerm") /\ Keeps("EstablishInCurrentTerm") THEN NotLed
         ELSE [led[t] EXCEPT !.acked = IF Keeps("AckOfTerm") THEN NotLed.acked ELSE @]]>>
 =============================================================================

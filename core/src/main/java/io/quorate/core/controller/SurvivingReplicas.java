@@ -112,7 +112,7 @@ final class SurvivingReplicas {
     }
 
     /**
-     * Whether the log may end in an abandoned term and be missing entries that another survivor applied under a later
+     * Whether the log may end in a superseded term and be missing entries that another survivor applied under a later
      * leader. A complete fence would find a better log, but among survivors this one could win, and applied entries
      * cannot be undone.
      */
