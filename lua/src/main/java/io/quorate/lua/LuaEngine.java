@@ -30,6 +30,7 @@ public final class LuaEngine implements ScriptEngine {
     private final Map<Bytes, Program> bySource = new HashMap<>();
 
     private long cachedBytes;
+    private volatile int cachedScripts;
 
     @Override
     public Program load(Bytes source) throws CommandException {
@@ -45,6 +46,7 @@ public final class LuaEngine implements ScriptEngine {
             bySource.remove(evicted);
             cachedBytes -= evicted.length();
         }
+        cachedScripts = bySha1.size();
         return program;
     }
 
@@ -58,5 +60,11 @@ public final class LuaEngine implements ScriptEngine {
         bySha1.clear();
         bySource.clear();
         cachedBytes = 0;
+        cachedScripts = 0;
+    }
+
+    /** May be called from any thread. */
+    public int cachedScripts() {
+        return cachedScripts;
     }
 }

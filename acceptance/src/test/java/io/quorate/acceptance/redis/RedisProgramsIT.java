@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -155,6 +156,8 @@ class RedisProgramsIT {
     @Test
     void runawayScriptsChangeNothingAndCauseNoFailover() throws InterruptedException {
         List<Integer> termsBefore = terms();
+        long exceededBefore = budgetsExceeded();
+        LongAdder stopped = new LongAdder();
         long endNanos = System.nanoTime() + RUNAWAY_DURATION.toNanos();
         onManyConnections(2, (client, number) -> {
             String script = "redis.call('INCR', KEYS[1]) " + RUNAWAY_SCRIPTS.get(number % RUNAWAY_SCRIPTS.size());
@@ -162,6 +165,7 @@ class RedisProgramsIT {
                 assertThatThrownBy(() -> client.eval(script, 1, "runaway"), script)
                         .hasMessageStartingWith("ERR ")
                         .hasMessageContaining("nothing was changed");
+                stopped.increment();
             } while (System.nanoTime() - endNanos < 0);
         });
 
@@ -171,6 +175,17 @@ class RedisProgramsIT {
                     .isEqualTo(1L);
         }
         assertThat(terms()).isEqualTo(termsBefore);
+        // A request that a worker retries is counted again.
+        assertThat(budgetsExceeded() - exceededBefore).isGreaterThanOrEqualTo(stopped.sum());
+    }
+
+    private static long budgetsExceeded() {
+        String metric = "quorate_redis_budget_exceeded_total ";
+        return CLUSTER.workers().stream()
+                .flatMap(worker -> CLUSTER.get(worker, "/metrics").body().lines())
+                .filter(line -> line.startsWith(metric))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(metric.length())))
+                .sum();
     }
 
     private static List<Integer> terms() {

@@ -33,6 +33,9 @@ public interface RedisEnvironment {
     /** Audits a command that the user's roles do not allow. */
     default void denied(String user, String command) {}
 
+    /** Counts a command, transaction or script that its {@link Budget} has stopped. */
+    default void budgetExceeded() {}
+
     /** Returns how many subscriptions in the cluster a message on the channel reaches, as far as this worker knows. */
     default long subscribers(Bytes channel, boolean isShard) {
         return 0;

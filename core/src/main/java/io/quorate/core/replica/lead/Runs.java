@@ -213,6 +213,7 @@ final class Runs {
         context.scripts.charge(interpreter.work());
         boolean isExceeded = keyspace.budget().isExceeded();
         if (isExceeded && (run.hasExceeded || !run.view.hasMisses())) {
+            context.redis.budgetExceeded();
             log.add(reply);
         } else if (run.view.hasMisses()) {
             run.hasExceeded |= isExceeded;

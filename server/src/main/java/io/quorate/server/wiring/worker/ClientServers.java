@@ -28,6 +28,7 @@ final class ClientServers {
     private final ScanPositionClient positions;
     private final LocalWorkerService service;
     private final PubSubMetrics pubSub;
+    private volatile int redisPort;
 
     ClientServers(
             Vertx vertx,
@@ -108,7 +109,8 @@ final class ClientServers {
                 .compose(httpPort -> redis.map(WorkerRedis::start)
                         .map(started -> started.map(Optional::of))
                         .orElseGet(() -> Future.succeededFuture(Optional.empty()))
-                        .map(redisPort -> new Bound(httpPort, redisPort)));
+                        .map(port -> new Bound(httpPort, port)))
+                .onSuccess(bound -> redisPort = bound.redis().orElse(0));
     }
 
     /** The bound ports. */
@@ -121,7 +123,9 @@ final class ClientServers {
     }
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
-    WorkerStats with(WorkerStats stats) {
-        return stats.with(http.watches(), redis.map(WorkerRedis::connections).orElse(0), pubSub, service.storeStats());
+    WorkerStats with(WorkerStats stats, int cachedScripts, long budgetsExceeded) {
+        var ofRedis = new WorkerStats.Redis(
+                redisPort, redis.map(WorkerRedis::connections).orElse(0), cachedScripts, budgetsExceeded);
+        return stats.with(http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

@@ -161,7 +161,7 @@ final class ResourceMonitor {
                 disk.log().stats(),
                 0,
                 0,
-                0,
+                WorkerStats.NONE.redis(),
                 WorkerStats.NONE.pubSub(),
                 StoreStats.NONE);
     }

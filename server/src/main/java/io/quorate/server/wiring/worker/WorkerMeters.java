@@ -58,8 +58,7 @@ public final class WorkerMeters {
                 "Sum of the steps of the wall clock since the worker started; positive is forward.",
                 current -> current.clockSteppedMillis() / 1e3);
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
-        meters.gauge(
-                "quorate.redis.connections", "Number of open Redis client connections.", WorkerStats::redisConnections);
+        meters.bindRedis();
         meters.bindPubSub();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
         meters.counter(
@@ -74,6 +73,25 @@ public final class WorkerMeters {
                 "quorate.log.sync.seconds",
                 "Time spent writing and syncing log blocks.",
                 current -> current.log().syncNanosTotal() / 1e9);
+    }
+
+    private void bindRedis() {
+        gauge(
+                "quorate.redis.port",
+                "Port for Redis clients, or 0 if it is off.",
+                current -> current.redis().port());
+        gauge(
+                "quorate.redis.connections",
+                "Number of open Redis client connections.",
+                current -> current.redis().connections());
+        gauge(
+                "quorate.redis.scripts.cached",
+                "Number of Lua scripts in this worker's cache.",
+                current -> current.redis().cachedScripts());
+        counter(
+                "quorate.redis.budget.exceeded",
+                "Scripts, transactions and commands that this worker stopped, as their leader, for exceeding a limit.",
+                current -> current.redis().budgetsExceeded());
     }
 
     private void bindPubSub() {

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,8 @@ public final class WorkerNode {
     private final WorkerOptions options;
     private final Consumer<WorkerFailure> onFailure;
     private final WorkerHealth health = new WorkerHealth();
+    private final LuaEngine scripts = new LuaEngine();
+    private final LongAdder budgetsExceeded = new LongAdder();
     private final WorkerDisk disk;
     private final WorkerLoop loop;
     private final StoreExecutor store;
@@ -177,10 +180,10 @@ public final class WorkerNode {
     private Future<ClientServers.Bound> startServers(WorkerMetering metering, PeerLinks opened) {
         LocalWorkerService service =
                 new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
-        SharedState shared = new RedisPeers(context, loop, opened)
-                .createState(id(), new LuaEngine(), ClientServers.receivingBytes(options));
+        SharedState shared =
+                new RedisPeers(context, loop, opened).createState(id(), scripts, ClientServers.receivingBytes(options));
         events.attach(shared.peers());
-        loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared));
+        loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
         ClientServers created =
                 new ClientServers(vertx, context, service, options, secure, metering, authenticator, shared);
         servers = created;
@@ -281,7 +284,9 @@ public final class WorkerNode {
     /** Thread-safe. */
     public WorkerStats stats() {
         ClientServers current = servers;
-        return current == null ? monitor.stats() : current.with(monitor.stats());
+        return current == null
+                ? monitor.stats()
+                : current.with(monitor.stats(), scripts.cachedScripts(), budgetsExceeded.sum());
     }
 
     /** Whether other machines have full, unauthenticated access. Call on the event loop. */

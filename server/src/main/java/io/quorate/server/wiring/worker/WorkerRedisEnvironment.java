@@ -15,6 +15,7 @@ import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the event loop. */
 final class WorkerRedisEnvironment implements RedisEnvironment {
@@ -29,13 +30,15 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     private final SubscriptionCounts counts;
     private final KeyValueStore store;
     private final AccessService access;
+    private final LongAdder budgetsExceeded;
     private long notBeforeNanos = System.nanoTime();
 
-    WorkerRedisEnvironment(KeyValueStore store, AccessService access, SharedState shared) {
+    WorkerRedisEnvironment(KeyValueStore store, AccessService access, SharedState shared, LongAdder budgetsExceeded) {
         this.scripts = shared.scripts().engine();
         this.counts = shared.subscriptions().counts();
         this.store = store;
         this.access = access;
+        this.budgetsExceeded = budgetsExceeded;
     }
 
     @Override
@@ -63,6 +66,11 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     @Override
     public void denied(String user, String command) {
         access.deny(caller(user), command);
+    }
+
+    @Override
+    public void budgetExceeded() {
+        budgetsExceeded.increment();
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.quorate.server.redis.pubsub.PubSubMetrics;
  * @param clockSteppedMillis the sum of wall-clock steps since startup
  * @param watches open watches
  * @param changesWatched changes sent to watches
- * @param redisConnections open Redis connections
  */
 public record WorkerStats(
         int partitionsHeld,
@@ -33,9 +32,17 @@ public record WorkerStats(
         LogStats log,
         int watches,
         long changesWatched,
-        int redisConnections,
+        Redis redis,
         PubSubMetrics pubSub,
         StoreStats store) {
+    /**
+     * The statistics of the Redis server and of the commands that this worker's leaders run.
+     *
+     * @param port 0 if the worker does not listen for Redis clients
+     * @param budgetsExceeded commands, transactions and scripts that were stopped since startup
+     */
+    public record Redis(int port, int connections, int cachedScripts, long budgetsExceeded) {}
+
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
             0,
@@ -50,12 +57,12 @@ public record WorkerStats(
             new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false),
             0,
             0,
-            0,
+            new Redis(0, 0, 0, 0),
             new PubSubMetrics(),
             StoreStats.NONE);
 
     /** Adds the statistics of the client servers and the store. */
-    WorkerStats with(WatchMetrics watched, int connectionsOfRedis, PubSubMetrics ofPubSub, StoreStats ofStore) {
+    WorkerStats with(WatchMetrics watched, Redis ofRedis, PubSubMetrics ofPubSub, StoreStats ofStore) {
         return new WorkerStats(
                 partitionsHeld,
                 partitionsLed,
@@ -69,7 +76,7 @@ public record WorkerStats(
                 log,
                 watched.open(),
                 watched.changes(),
-                connectionsOfRedis,
+                ofRedis,
                 ofPubSub,
                 ofStore);
     }
