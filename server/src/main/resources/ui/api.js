@@ -70,7 +70,7 @@ export function isRefusal({ status }) {
 }
 
 /** Asks again as long as a process does not know somebody who has signed in. */
-async function ask(path, options = {}, isSignedIn = stillSignedIn) {
+export async function ask(path, options = {}, isSignedIn = stillSignedIn) {
   for (let tries = 1; ; tries++) {
     try {
       return await request(path, options);

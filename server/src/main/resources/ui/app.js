@@ -8,6 +8,7 @@ import { Events } from "./events.js";
 import { Keys } from "./keys.js";
 import { PartitionMap } from "./map.js";
 import { ReadKey } from "./read.js";
+import { Redis } from "./redis.js";
 import { Account, firstPrefixOf, Limits, rightsOf, SignIn, useSession } from "./session.js";
 import { Figures, Healing, useTitle, Workers } from "./status.js";
 import { Watch } from "./watch.js";
@@ -127,6 +128,7 @@ function Page({ session, onSession }) {
         ${cluster && html`<${Events} />`}
         ${mayRead && (cluster || !rights.monitor) && html`<${Watch} first=${prefix} onOpen=${(key) => setWanted({ key, worker: "" })} />`}
         ${cluster && html`<${PartitionMap} cluster=${cluster} located=${located} />`}
+        ${workers.length > 0 && cluster && html`<${Redis} workers=${workers} />`}
       </div>
     </main>`;
 }

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
+import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +23,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import redis.clients.jedis.Jedis;
 
 /** Tests the web console in a real browser, on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebPageIT {
+    /** Covers several polls of the Redis section. */
+    private static final int REDIS_TIMEOUT_MILLIS = 30_000;
+
     private ClusterUnderTest cluster;
     private PageBrowser browser;
 
@@ -98,6 +105,21 @@ class WebPageIT {
                     .hasCount(64);
             assertThat(PageBrowser.card(page, "Replication").getByRole(AriaRole.PROGRESSBAR))
                     .isVisible();
+        }
+    }
+
+    @Test
+    void theRedisSectionShowsAWorkersUrlConnectionsAndScripts() {
+        String url = "redis://127.0.0.1:" + (cluster.port() - 1_000 + 1) + "/1";
+        try (Jedis client = new Jedis(URI.create(url), REDIS_TIMEOUT_MILLIS)) {
+            client.scriptLoad("return 1");
+            client.scriptLoad("return 2");
+            try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+                assertThat(PageBrowser.card(page, "Redis").locator("tbody tr:first-child > *"))
+                        .hasText(
+                                new String[] {"w1", url, "1", "0", "2"},
+                                new HasTextOptions().setTimeout(REDIS_TIMEOUT_MILLIS));
+            }
         }
     }
 
@@ -251,6 +273,8 @@ class WebPageIT {
             signIn(page, "root", SecuredCluster.PASSWORD);
             PageBrowser.write(page, "signed-in", "x");
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
+            assertThat(PageBrowser.card(page, "Redis"))
+                    .containsText("redis://", new ContainsTextOptions().setTimeout(REDIS_TIMEOUT_MILLIS));
             page.getByText("Sign out").click();
             assertThat(page.getByText("Sign in")).isVisible();
         }
@@ -268,6 +292,7 @@ class WebPageIT {
             assertThat(PageBrowser.card(page, "Read a key")).containsText("mine");
             assertThat(page.getByText("You can read keys with prefix app/.")).isVisible();
             assertThat(PageBrowser.card(page, "Workers")).isHidden();
+            assertThat(PageBrowser.card(page, "Redis")).isHidden();
             PageBrowser.field(keys, "Prefix").fill("signed");
             assertThat(keys).containsText("The roles of ann do not allow this.");
 

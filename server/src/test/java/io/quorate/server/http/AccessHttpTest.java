@@ -56,6 +56,7 @@ class AccessHttpTest {
             Map.entry("/partitions", "monitor"),
             Map.entry("/ui/api/cluster", "monitor"),
             Map.entry("/ui/api/events", "monitor"),
+            Map.entry("/ui/api/redis", "monitor"),
             Map.entry("/admin/settings get", "monitor"),
             Map.entry("/admin/settings head", "monitor"),
             Map.entry("/admin/settings post", "admin"),

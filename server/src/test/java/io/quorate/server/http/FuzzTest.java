@@ -37,6 +37,7 @@ class FuzzTest {
             "/ui/",
             "/ui/api/cluster",
             "/ui/api/events",
+            "/ui/api/redis",
             "/ui/api/kv/k",
             "/ui/api/keys",
             "/ui/api/kv",

@@ -224,6 +224,24 @@ class UiHttpTest {
     }
 
     @Test
+    void redisStatisticsAreReadFromTheMetricsOfTheWorkersThatRespond() throws IOException {
+        fixture.workerMetrics = """
+            # TYPE quorate_redis_connections gauge
+            quorate_redis_connections 3.0
+            quorate_redis_messages_total 9.0
+            quorate_redis_port 7002.0
+            quorate_redis_scripts_cached 2.0
+            """;
+        lose(0, WorkerView.Status.SUSPECTED);
+        assertThat(send(port, "GET", "/ui/api/redis").text())
+                .isEqualTo("{\"workers\":{\"w1\":{},\"w2\":{\"connections\":3,\"port\":7002,\"cachedScripts\":2}}}");
+
+        lose(0, WorkerView.Status.DOWN);
+        lose(1, WorkerView.Status.DOWN);
+        assertThat(send(port, "GET", "/ui/api/redis").text()).isEqualTo("{\"workers\":{}}");
+    }
+
+    @Test
     void theClusterDocumentKeepsItsEtagWhileNothingVisibleChanges() throws IOException {
         ReceivedResponse document = send(port, "GET", "/ui/api/cluster");
         assertThat(document.json().path("summary").path("workersUp").intValue()).isEqualTo(2);

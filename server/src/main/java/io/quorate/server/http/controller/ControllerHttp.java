@@ -58,6 +58,7 @@ public final class ControllerHttp {
     private final ClusterDocument document;
     private final UiKvHandler uiKv;
     private final UiKeysHandler uiKeys;
+    private final UiRedisHandler uiRedis;
     private final Probes probes;
     private final NodeHttpClient upstream;
     private final StreamProxy streams;
@@ -97,6 +98,7 @@ public final class ControllerHttp {
         this.document = new ClusterDocument(service);
         this.uiKv = new UiKvHandler(service, upstream, streams, settings);
         this.uiKeys = new UiKeysHandler(service, upstream, settings);
+        this.uiRedis = new UiRedisHandler(service, upstream, settings);
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
         Dispatcher table = new Dispatcher(routes());
         this.listener = new HttpListener(vertx, context, settings, table::permission, table::dispatch, meter);
@@ -147,6 +149,7 @@ public final class ControllerHttp {
                 get("/ui/api/whoami", AUTHENTICATED, access::whoAmI),
                 get("/ui/api/cluster", MONITOR, active(document::handle)),
                 get("/ui/api/events", MONITOR, active(cluster::events)),
+                get("/ui/api/redis", MONITOR, active(uiRedis::handle)),
                 get("/ui/api/keys", AUTHENTICATED, active(uiKeys::handle)),
                 get("/ui/api/kv", AUTHENTICATED, active(uiKv::list)),
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
