@@ -155,6 +155,7 @@ class RedisProgramsIT {
 
     @Test
     void runawayScriptsChangeNothingAndCauseNoFailover() throws InterruptedException {
+        CLUSTER.awaitPreferredLeaders();
         List<Integer> termsBefore = terms();
         long exceededBefore = budgetsExceeded();
         LongAdder stopped = new LongAdder();

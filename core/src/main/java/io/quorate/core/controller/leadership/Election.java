@@ -36,6 +36,9 @@ public final class Election {
 
     private static final long PREFERENCE_MILLIS = 100;
 
+    /** Workers that have just started are slow, and a leader that is elected in their place would soon be moved. */
+    static final long FIRST_PREFERENCE_MILLIS = 3_000;
+
     private static final int PARTITIONS_PER_PREFERENCE = 256;
 
     private final ClusterState state;
@@ -128,7 +131,8 @@ public final class Election {
                 .findFirst()
                 .map(tracker.fenced::containsKey)
                 .orElse(true);
-        return !replied && !now.hasElapsed(since, preferenceMillis(tracker.concurrentElections));
+        long extraMillis = partition.term() == 1 ? FIRST_PREFERENCE_MILLIS : 0;
+        return !replied && !now.hasElapsed(since, extraMillis + preferenceMillis(tracker.concurrentElections));
     }
 
     private boolean allReplied(PartitionState partition, PartitionTracker tracker) {

@@ -114,6 +114,24 @@ class ElectionTest {
     }
 
     @Test
+    void aNewPartitionWaitsLongerForItsPreferredLeader() {
+        PartitionState first =
+                apply(new ClusterState(), started(0, 1, ABC)).partition(0).orElseThrow();
+        MetadataBatch batch = new MetadataBatch();
+        answered(B, 0, 0);
+        answered(C, 0, 0);
+        election.propose(first, tracker, now, batch);
+
+        pass(10 * Election.preferenceMillis(1));
+        election.propose(first, tracker, now, batch);
+        assertThat(batch.isEmpty()).isTrue();
+        pass(Election.FIRST_PREFERENCE_MILLIS);
+        election.propose(first, tracker, now, batch);
+
+        assertThat(batch.isEmpty()).isFalse();
+    }
+
+    @Test
     void theWaitForThePreferredLeaderGrowsWithConcurrentElections() {
         start(ABC, 16_384);
         answered(B, 1, 10);
