@@ -1,9 +1,13 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -28,11 +32,33 @@ public final class Databases {
 
     private static final Bytes COMMON_PREFIX = Bytes.utf8("{redis:");
 
+    private static final Bytes FLUSH_KEY_PREFIX = Bytes.utf8("flushdb:");
+
     private Databases() {}
+
+    /**
+     * Returns a key for the {@link Command.Clear} with which a gateway below feature level 4 flushes database 0. Release
+     * 0.2.0 uses the key only for routing. Later leaders recognize it, and reject the clear if they have a marker.
+     */
+    public static Bytes flushKey(long number) {
+        return Bytes.utf8(FLUSH_KEY_PREFIX.toString() + number);
+    }
+
+    public static boolean isFlushKey(Bytes key) {
+        return key.startsWith(FLUSH_KEY_PREFIX);
+    }
 
     /** Whether a stored key and its value are a marker. An ordinary value can have the same key. */
     public static boolean isMarker(Bytes storedKey, Value value) {
         return value.contentType().equals(MARKER.contentType()) && storedKey.equals(prefix(of(storedKey)));
+    }
+
+    /** Whether one of the databases has a marker among these records. */
+    public static boolean anyIsMarked(Function<Bytes, Optional<Record>> records) {
+        return PREFIXES.subList(1, COUNT).stream()
+                .anyMatch(prefix -> records.apply(prefix)
+                        .filter(record -> isMarker(prefix, record.value()))
+                        .isPresent());
     }
 
     /** The inverse of {@link #stored}. */

@@ -139,11 +139,11 @@ class DatabaseListingTest {
     }
 
     @Test
-    void belowFeatureLevel4AMarkerIsAnOrdinaryKey() {
+    void aGatewayThatIsStillBelowFeatureLevel4LeavesOutMarkedDatabases() {
         in(1, "SET a v");
         connection.call("SELECT 0");
         cluster.level = FeatureLevel.V0_3 - 1;
-        assertThat(strings(connection.call("KEYS *"))).containsExactly("{redis:1}", "{redis:1}a");
+        assertThat(strings(connection.call("KEYS *"))).isEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.redis.Databases;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.FlushCommand;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -61,6 +62,7 @@ class FlushCommandTest {
         assertThat(cluster.records).isEmpty();
         assertThat(cluster.writes)
                 .allMatch(WriteRequest::clears)
+                .allMatch(write -> Databases.isFlushKey(write.key()) == line.startsWith("FLUSHDB"))
                 .extracting(write -> cluster.partition(write.key().toString()))
                 .containsExactlyInAnyOrderElementsOf(PARTITIONS);
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.ItemResult;
 import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteName;
@@ -11,6 +12,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.evaluation.AtomicEvaluation;
 import io.quorate.core.replica.evaluation.AtomicLimit;
@@ -39,6 +41,11 @@ import java.util.Optional;
  * blind write is appended at once.
  */
 final class Writes {
+    private static final Outcome FLUSHES_OTHER_DATABASES = new Outcome.NotApplied(
+            Problem.MISDIRECTED,
+            "FLUSHDB cannot keep the other databases until this worker has learned that every node is upgraded to"
+                    + " 0.3.0; some keys of database 0 remain, so repeat the command");
+
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
@@ -90,7 +97,7 @@ final class Writes {
         } else if (attempt.request.opensSession()) {
             deduplicator.open(attempt);
         } else if (attempt.request.clears()) {
-            clear(attempt);
+            clearUnlessMarked(attempt, new RunView(replica, context, batch));
         } else if (attempt.request.name().isPresent()) {
             deduplicator.admit(attempt, attempt.request.name().get());
         } else {
@@ -103,6 +110,25 @@ final class Writes {
         batch.makeRoomFor(List.of(), Optional.of(IdempotencyIds.ofSession(batch.revision())));
         batch.add(sessions.open(attempt.origin.user(), batch.revision(), batch.logTimeMillis()));
         inLog(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
+    }
+
+    /**
+     * Rejects a FLUSHDB that would also delete other databases. Its gateway has not yet learned of feature level 4, which
+     * others have used already.
+     */
+    private void clearUnlessMarked(WriteAttempt attempt, RunView view) {
+        Runnable notLeader = () -> replica.responder().notLeader(attempt.origin, replica.term());
+        if (term.hasEnded()) {
+            notLeader.run();
+        } else if (Databases.isFlushKey(attempt.request.key())
+                && Databases.anyIsMarked(key -> view.read(Space.KEYS, key))) {
+            responder.respond(attempt.origin, FLUSHES_OTHER_DATABASES);
+        } else if (view.hasMisses()) {
+            view.load(() -> clearUnlessMarked(attempt, view), notLeader);
+        } else {
+            limits.rejection(attempt.request, attempt.deadlineNanos)
+                    .ifPresentOrElse(rejection -> responder.respond(attempt.origin, rejection), () -> clear(attempt));
+        }
     }
 
     /** Removes all keys, in an entry of its own. */

@@ -91,7 +91,7 @@ final class DatabaseScans {
         }
         int other = Databases.of(request.start());
         // A user who cannot read the marker has named these keys with their prefix, and has a grant for them.
-        if (other > 0 && cluster.isUpgraded() && permissions.canRead(Databases.prefix(other))) {
+        if (other > 0 && permissions.canRead(Databases.prefix(other))) {
             scanUnlessMarked(other, request, callback);
         } else {
             cluster.scan(request, callback);

@@ -26,8 +26,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL, and
- * FLUSHDB below feature level 4, remove all keys. Otherwise each leader decides which keys belong to the database.
+ * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL removes
+ * all keys. For FLUSHDB, each leader decides which keys belong to the database. Below feature level 4, FLUSHDB is a clear
+ * of all keys with a {@linkplain Databases#flushKey key} that protects the other databases.
  *
  * <p>After the first failure no further partition is started, and completed deletions are not rolled back.
  */
@@ -46,6 +47,9 @@ public final class FlushCommand {
     /** Empty for all databases. */
     private final OptionalInt database;
 
+    /** Whether this is a FLUSHDB below feature level 4, which a leader of release 0.2.0 must understand. */
+    private final boolean isCompatible;
+
     private final Consumer<Reply> callback;
     private final BitSet started = new BitSet();
     private long lastCandidate;
@@ -61,6 +65,7 @@ public final class FlushCommand {
         this.ackTracker = ackTracker;
         this.caller = caller;
         this.database = database;
+        this.isCompatible = database.equals(OptionalInt.of(0)) && !cluster.isUpgraded();
         this.callback = callback;
     }
 
@@ -77,7 +82,7 @@ public final class FlushCommand {
         Caller caller = client.caller();
         int selected = client.database();
         return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
-            if (arguments.word(0).equals("FLUSHALL") || (selected == 0 && !cluster.isUpgraded())) {
+            if (arguments.word(0).equals("FLUSHALL")) {
                 new FlushCommand(cluster, ackTracker, caller, OptionalInt.empty(), callback).advance();
             } else if (Databases.mayFlush(selected, client.settings().access().of(caller))) {
                 new FlushCommand(cluster, ackTracker, caller, OptionalInt.of(selected), callback).advance();
@@ -91,7 +96,11 @@ public final class FlushCommand {
         while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started.cardinality() < partitions) {
             inFlight++;
             Bytes key = keyOfNext();
-            database.ifPresentOrElse(selected -> clearDatabase(selected, key), () -> clear(key));
+            if (database.isEmpty() || isCompatible) {
+                clear(key);
+            } else {
+                clearDatabase(database.getAsInt(), key);
+            }
         }
         if (inFlight == 0 && !ended) {
             ended = true;
@@ -102,7 +111,10 @@ public final class FlushCommand {
     /** Marks another partition as started and returns a key that hashes to it. */
     private Bytes keyOfNext() {
         while (true) {
-            Bytes candidate = Databases.stored(database.orElse(0), Bytes.utf8(Long.toString(++lastCandidate)));
+            lastCandidate++;
+            Bytes candidate = isCompatible
+                    ? Databases.flushKey(lastCandidate)
+                    : Databases.stored(database.orElse(0), Bytes.utf8(Long.toString(lastCandidate)));
             int partition = partitioning.of(candidate);
             if (!started.get(partition)) {
                 started.set(partition);
