@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Redis requests that the gateway w3 sends to the leader w1. */
 class RunsTest {
@@ -126,6 +128,28 @@ class RunsTest {
         call("INCR a");
         run("repeat w3 w1", "settle");
         assertThat(call("GET a")).containsExactly("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSlotRecordOutlivesALeaderThatStartsWithItsClockSetForward(boolean isEvicted) {
+        call("INCR a");
+        if (isEvicted) {
+            run("wait 10ms", "settle", "checkpoint w1");
+        }
+        run("crash w1", "clock w1 +3600s", "restart w1", "fence w1 w2 w3 term 2", "wait 700ms", "settle");
+        run("lead w1 term 2", "settle", "wait 1s", "settle", "wait 1s", "settle");
+        run("repeat w3 w1", "settle", "wait 10ms", "settle");
+        assertThat(call("GET a")).containsExactly("1");
+        assertThat(changes("w1")).noneMatch(Change.Expire.class::isInstance);
+        run("wait 600s", "settle", "wait 1s", "settle");
+        assertThat(changes("w1")).anyMatch(Change.Expire.class::isInstance);
+    }
+
+    private List<Change> changes(String worker) {
+        return cluster.worker(worker).disk.entries().values().stream()
+                .flatMap(entry -> entry.changes().stream())
+                .toList();
     }
 
     @Test

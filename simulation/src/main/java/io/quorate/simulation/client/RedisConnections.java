@@ -162,11 +162,7 @@ final class RedisConnections {
     private void done(Request request, RunOutcome.Done done) {
         Connection connection = request.connection();
         int partition = request.partition();
-        RedisEffects committed = effects.get(partition);
-        if (!committed.mayHaveForgotten(
-                request.committedAtStart(), committed.log().last())) {
-            checkReplies(request, done.replies());
-        }
+        checkReplies(request, done.replies());
         if (done.isRetry()) {
             cluster.coverage().record(Coverage.RareEvent.REDIS_RETRIED);
         }

@@ -7,7 +7,6 @@ import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.watch.MessageFeed;
 import io.quorate.simulation.check.CommittedLog;
-import io.quorate.simulation.cluster.RunProfile;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
@@ -61,14 +60,6 @@ final class RedisEffects {
         return flushes;
     }
 
-    /**
-     * Whether slot records of the entry {@code from} may have expired by the entry {@code to}. A gateway retries only
-     * briefly, so a request is affected only if a leader started with its clock set forward.
-     */
-    boolean mayHaveForgotten(long from, long to) {
-        return log.logTime(to) - log.logTime(Math.max(1, from)) >= RunProfile.IDEMPOTENCY_MILLIS;
-    }
-
     private void scan() {
         while (scanned < log.last()) {
             List<Change> changes = log.at(++scanned).orElseThrow().changes();
@@ -96,7 +87,7 @@ final class RedisEffects {
             return;
         }
         Position first = positions.putIfAbsent(token, new Position(scanned, item));
-        if (first != null && (isRepeated || first.index() < scanned) && !mayHaveForgotten(first.index(), scanned)) {
+        if (first != null && (isRepeated || first.index() < scanned)) {
             throw new Violation(
                     Invariant.REPEATED_IS_DONE_ONCE,
                     "partition %d: the Redis %s has effects in entry %d and again in entry %d"

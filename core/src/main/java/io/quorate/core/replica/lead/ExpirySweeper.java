@@ -1,19 +1,29 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Deletes expired records through the leader's log. The store finds them, so unexpired records cost no memory or work
  * here. Searches are paced, but after a full result the next one starts as soon as the deletions are applied.
+ *
+ * <p>Log time can jump forward between two terms, but not within one. A Redis slot record is therefore renewed instead of
+ * deleted until this term has lasted for a whole TTL. Only then is it certain that its request is no longer retried.
  */
 public final class ExpirySweeper {
     /** The maximum number of records per search. */
@@ -24,19 +34,27 @@ public final class ExpirySweeper {
 
     private final Replica replica;
     private final WorkerContext context;
+    private final LeaderTerm term;
     private final Batch batch;
     private final NotificationSetting notifications;
+
+    /** The log time before which no slot record is deleted. */
+    private final long keepsSlotsUntilMillis;
+
     private long nextMillis;
     private boolean searching;
     private long notBeforeNanos;
     private long notBeforeIndex;
 
     /** The first search is due at once, because a new leader does not know the earliest expiry. */
-    ExpirySweeper(Replica replica, WorkerContext context, Batch batch, NotificationSetting notifications) {
+    ExpirySweeper(
+            Replica replica, WorkerContext context, LeaderTerm term, Batch batch, NotificationSetting notifications) {
         this.replica = replica;
         this.context = context;
+        this.term = term;
         this.batch = batch;
         this.notifications = notifications;
+        this.keepsSlotsUntilMillis = batch.logTimeMillis() + context.settings.idempotencyMillis();
         this.nextMillis = Long.MIN_VALUE;
         this.notBeforeNanos = context.nanos();
     }
@@ -102,9 +120,52 @@ public final class ExpirySweeper {
         if (events.isEmpty()) {
             return;
         }
+        List<Bytes> slots = new ArrayList<>();
+        for (Expiries.Due due : expiries.due()) {
+            if (logTimeMillis < keepsSlotsUntilMillis
+                    && due.space() == Space.IDEMPOTENCY
+                    && IdempotencyIds.isOfSlot(due.key())) {
+                slots.add(due.key());
+            } else {
+                batch.expired(due, events.get());
+            }
+        }
+        RunView view = new RunView(replica, context, batch);
+        slots.forEach(id -> view.read(Space.IDEMPOTENCY, id));
+        Runnable finish = () -> {
+            if (!term.hasEnded()) {
+                boolean isComplete = renew(slots, view);
+                searched(logTimeMillis, expiries, !isComplete || expiries.due().size() >= MAX_FOUND);
+            }
+        };
+        if (view.hasMisses()) {
+            view.load(finish, this::searchAgain);
+        } else {
+            finish.run();
+        }
+    }
+
+    /** Renews the slot records that are still expired; returns false if some are left for the next search. */
+    private boolean renew(List<Bytes> slots, RunView view) {
+        long bytes = 0;
+        for (Bytes id : slots) {
+            Optional<Record> found = view.read(Space.IDEMPOTENCY, id);
+            if (view.hasMisses() || bytes >= Batch.MAX_BYTES) {
+                return false;
+            }
+            if (found.isPresent() && found.get().expiredAt(batch.logTimeMillis())) {
+                batch.makeRoomFor(List.of(), Optional.of(id));
+                Value replies = found.get().value();
+                batch.add(new Change.RenewSession(
+                        id, new Record(replies, batch.revision(), batch.logTimeMillis(), keepsSlotsUntilMillis, "")));
+                bytes += replies.bytes().length();
+            }
+        }
+        return true;
+    }
+
+    private void searched(long logTimeMillis, Expiries expiries, boolean more) {
         searching = false;
-        expiries.due().forEach(due -> batch.expired(due, events.get()));
-        boolean more = expiries.due().size() >= MAX_FOUND;
         nextMillis = Math.min(nextMillis, more ? logTimeMillis : expiries.nextMillis());
         notBeforeNanos = context.nanos() + (more ? 0 : PAUSE_NANOS);
         notBeforeIndex = more ? batch.lastAssignedIndex() : 0;

@@ -89,8 +89,8 @@ public final class Leader {
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
         this.feeds = new Feeds(replica, context, lease);
-        this.sweeper = new ExpirySweeper(replica, context, batch, notifications);
         this.backupStream = new BackupStream(replica, context, lease);
+        this.sweeper = new ExpirySweeper(replica, context, term, batch, notifications);
         this.barrierQueue = new BarrierQueue(replica, context);
         updateLearners(directive.learners());
     }
