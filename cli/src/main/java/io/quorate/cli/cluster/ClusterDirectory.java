@@ -2,6 +2,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.server.files.Directories;
+import io.quorate.server.files.LockFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
@@ -20,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** The data directory of a cluster started with {@code up}: {@code cluster.json} and one subdirectory per node. */
 public final class ClusterDirectory {
     private static final int FORMAT = 1;
-    private static final Set<Path> LOCKED_IN_PROCESS = ConcurrentHashMap.newKeySet();
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
@@ -113,42 +111,18 @@ public final class ClusterDirectory {
     }
 
     /** Locks the directory against a second {@code up}, in this or another process. */
-    Lock lock() throws CommandFailedException {
-        // Checked before opening the file, because closing a second channel would release the first one's lock.
-        if (!LOCKED_IN_PROCESS.add(root)) {
-            throw alreadyLocked();
-        }
-        boolean locked = false;
+    LockFile lock() throws CommandFailedException {
         try {
             Directories.createPrivate(root);
-            FileChannel channel =
-                    FileChannel.open(root.resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (channel.tryLock() == null) {
-                channel.close();
-                throw alreadyLocked();
-            }
-            locked = true;
-            return new Lock(root, channel);
+            return LockFile.tryLock(root.resolve("up.lock")).orElseThrow(this::alreadyLocked);
         } catch (IOException e) {
             throw new CommandFailedException(
                     "Cannot use the directory " + root + " (" + e + "). Choose another with --data.");
-        } finally {
-            if (!locked) {
-                LOCKED_IN_PROCESS.remove(root);
-            }
         }
     }
 
     private CommandFailedException alreadyLocked() {
         return new CommandFailedException("A cluster is already running in " + root
                 + ". Stop it with 'quorate down', or start a second one with --data and --port.");
-    }
-
-    record Lock(Path root, FileChannel channel) implements AutoCloseable {
-        @Override
-        public void close() throws IOException {
-            channel.close();
-            LOCKED_IN_PROCESS.remove(root);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.cli.client.Http;
 import io.quorate.cli.node.Node;
 import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.files.LockFile;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ public final class RunningCluster {
     private static final int POLL_BACKOFF_FACTOR = 2;
 
     private final ClusterDirectory directory;
-    private final ClusterDirectory.Lock lock;
+    private final LockFile lock;
     private final ClusterPlan plan;
     private final ConnectionSecurity security;
     private final boolean processes;
@@ -63,7 +64,7 @@ public final class RunningCluster {
 
     private RunningCluster(
             ClusterDirectory directory,
-            ClusterDirectory.Lock lock,
+            LockFile lock,
             ClusterPlan plan,
             ConnectionSecurity security,
             boolean processes,
@@ -89,7 +90,7 @@ public final class RunningCluster {
     public static RunningCluster prepare(
             ClusterDirectory directory, ClusterRequest request, boolean processes, Events events)
             throws CommandFailedException {
-        ClusterDirectory.Lock lock = directory.lock();
+        LockFile lock = directory.lock();
         RunningCluster cluster = null;
         try {
             Optional<ClusterPlan> existing = directory.plan();
@@ -139,7 +140,7 @@ public final class RunningCluster {
         PortCheck.check(plan.host(), free);
     }
 
-    private static void release(ClusterDirectory.Lock lock) {
+    private static void release(LockFile lock) {
         try {
             lock.close();
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
+import io.quorate.server.files.LockFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -158,8 +159,7 @@ class ClusterPlanTest {
     @Test
     void theDirectoryLockIsExclusive() throws Exception {
         ClusterDirectory cluster = new ClusterDirectory(directory);
-        try (ClusterDirectory.Lock first = cluster.lock()) {
-            assertThat(first.root()).isEqualTo(cluster.root());
+        try (LockFile _ = cluster.lock()) {
             assertThatThrownBy(cluster::lock)
                     .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("already");

@@ -2,17 +2,14 @@ package io.quorate.server.files;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
@@ -98,24 +95,6 @@ public final class Directories {
                                 + " Use a directory that this user owns, or remove the access with 'chmod o-rwx'.",
                         directory,
                         reason);
-    }
-
-    /**
-     * Creates the file if necessary and locks it exclusively. Closing the channel, or exiting, releases the lock.
-     *
-     * @return empty if this or another process holds the lock
-     */
-    public static Optional<FileChannel> tryLock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            if (channel.tryLock() != null) {
-                return Optional.of(channel);
-            }
-        } catch (OverlappingFileLockException heldByThisProcess) {
-            // Treated like a lock that another process holds.
-        }
-        channel.close();
-        return Optional.empty();
     }
 
     /** Syncs the directory, which makes creations, renames and deletions of its entries durable. */

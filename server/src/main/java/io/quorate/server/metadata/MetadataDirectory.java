@@ -1,14 +1,11 @@
 package io.quorate.server.metadata;
 
 import io.quorate.server.files.Directories;
+import io.quorate.server.files.LockFile;
 import io.quorate.server.metadata.PeersFile.Membership;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,11 +24,11 @@ final class MetadataDirectory implements AutoCloseable {
     static final String NO_VOTE = "no-vote";
 
     private final Path directory;
-    private final FileChannel lockFile;
+    private final LockFile lockFile;
     private Membership membership;
     private volatile boolean mayVote;
 
-    private MetadataDirectory(Path directory, FileChannel lockFile, Membership membership) {
+    private MetadataDirectory(Path directory, LockFile lockFile, Membership membership) {
         this.membership = membership;
         this.directory = directory;
         this.lockFile = lockFile;
@@ -41,10 +38,10 @@ final class MetadataDirectory implements AutoCloseable {
     static MetadataDirectory open(MetadataLogSettings settings) throws IOException, MetadataLogException {
         Path directory = settings.directory();
         Directories.create(directory);
-        FileChannel lockFile =
-                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        LockFile lockFile = LockFile.tryLock(directory.resolve("lock"))
+                .orElseThrow(() -> new MetadataLogException("Directory " + directory
+                        + " is in use by another controller. Stop that controller, or use a different directory."));
         try {
-            lock(directory, lockFile);
             finishRecovery(directory);
             return new MetadataDirectory(
                     directory, lockFile, check(directory, Membership.of(settings), settings.joins()));
@@ -58,19 +55,6 @@ final class MetadataDirectory implements AutoCloseable {
         if (Files.exists(directory.resolve(NEXT_STORAGE)) && !Files.exists(directory.resolve(STORAGE))) {
             Files.move(directory.resolve(NEXT_STORAGE), directory.resolve(STORAGE));
             Directories.sync(directory);
-        }
-    }
-
-    private static void lock(Path directory, FileChannel lockFile) throws IOException, MetadataLogException {
-        FileLock lock = null;
-        try {
-            lock = lockFile.tryLock();
-        } catch (OverlappingFileLockException heldInThisProcess) {
-            // Reported below, like a lock held by another process.
-        }
-        if (lock == null) {
-            throw new MetadataLogException("Directory " + directory
-                    + " is in use by another controller. Stop that controller, or use a different directory.");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.server.wiring;
 
 import io.quorate.server.files.Directories;
+import io.quorate.server.files.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /**
@@ -21,9 +21,9 @@ public final class DataDirectory implements AutoCloseable {
     public static final String METADATA = "metadata";
 
     private final Path root;
-    private final FileChannel lockFile;
+    private final LockFile lockFile;
 
-    private DataDirectory(Path root, FileChannel lockFile) {
+    private DataDirectory(Path root, LockFile lockFile) {
         this.root = root;
         this.lockFile = lockFile;
     }
@@ -35,7 +35,7 @@ public final class DataDirectory implements AutoCloseable {
             Directories.createPrivate(root);
             Directories.ensurePrivate(internal);
             return new DataDirectory(
-                    root, Directories.tryLock(internal.resolve("LOCK")).orElseThrow(() -> inUse(root)));
+                    root, LockFile.tryLock(internal.resolve("LOCK")).orElseThrow(() -> inUse(root)));
         } catch (IOException e) {
             throw new StartupException(
                     "Cannot use the data directory " + root + " (" + e

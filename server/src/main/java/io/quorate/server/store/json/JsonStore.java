@@ -12,6 +12,7 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
+import io.quorate.server.files.LockFile;
 import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.Closing;
 import io.quorate.server.store.DurableFiles;
@@ -19,7 +20,6 @@ import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +42,13 @@ public final class JsonStore implements KeyValueStore {
     }
 
     private final JsonLayout layout;
-    private final FileChannel lockFile;
+    private final LockFile lockFile;
     private final CloseGuard guard;
     private final Map<Integer, JsonReplica> replicas = new ConcurrentHashMap<>();
     private final AtomicInteger lastDirectory = new AtomicInteger();
     private final Object syncing = new Object();
 
-    private JsonStore(JsonLayout layout, FileChannel lockFile) {
+    private JsonStore(JsonLayout layout, LockFile lockFile) {
         this.layout = layout;
         this.lockFile = lockFile;
         this.guard = new CloseGuard("the store in " + layout.root());

@@ -2,12 +2,11 @@ package io.quorate.server.store.json;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.wire.MalformedException;
-import io.quorate.server.files.Directories;
+import io.quorate.server.files.LockFile;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,10 +16,10 @@ final class JsonStoreRecovery {
     private JsonStoreRecovery() {}
 
     /** Creates the directories and locks the store; fails if it is already open. */
-    static FileChannel lock(JsonLayout layout) throws StoreOpenException {
+    static LockFile lock(JsonLayout layout) throws StoreOpenException {
         try {
             layout.create();
-            return Directories.tryLock(layout.lock())
+            return LockFile.tryLock(layout.lock())
                     .orElseThrow(() -> StoreOpenException.alreadyOpen(layout.root(), null));
         } catch (IOException e) {
             throw StoreOpenException.unusable(layout.root(), e);
