@@ -12,6 +12,7 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -260,6 +261,29 @@ public final class Keyspace {
     /** Publishes a keyspace notification, if its type is enabled. */
     public void announce(char type, String event, Bytes key) {
         context.events().messages(type, event, context.database(), key).forEach(this::add);
+    }
+
+    /**
+     * Announces the expiry of the keys that the unit overwrites, before its other messages. Nobody else would, because
+     * these keys are no longer found as expired. It stops looking once it has read as much as a unit may.
+     *
+     * @param isExpired whether a stored key has a record that has expired
+     */
+    public void announceOverwritten(Predicate<Bytes> isExpired) {
+        if (!context.events().has(KeyspaceEvents.EXPIRED) || budget.isExceeded()) {
+            return;
+        }
+        int others = publications.size();
+        long bytes = 0;
+        for (Cell cell : cells.values()) {
+            if (cell.isChanged() && bytes <= Budget.MAX_READ_BYTES) {
+                bytes += source.apply(cell.storedKey).map(Record::bytes).orElse(0L);
+                if (isExpired.test(cell.storedKey)) {
+                    context.events().expired(cell.storedKey).forEach(this::add);
+                }
+            }
+        }
+        Collections.rotate(publications, -others);
     }
 
     private void add(Publication publication) {

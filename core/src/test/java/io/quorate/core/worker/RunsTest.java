@@ -271,6 +271,31 @@ class RunsTest {
                         Bytes.utf8("__keyevent@7__:expired"), Bytes.utf8("a"), false, Optional.empty())));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SET a 2", "INCR a"})
+    void anExpiredKeyIsAnnouncedBeforeItIsOverwritten(String write) {
+        send(List.of(new KeyspaceEvents("$xK", 1).toUnit()));
+        run("settle");
+        call("SET b 1 PX 10");
+        // The next search for expired keys is half a second after the one that finds b.
+        run("wait 20ms", "settle");
+        call("SET a 1 PX 50");
+        run("wait 10ms", "settle", "checkpoint w1", "evict w1", "wait 60ms", "settle");
+        assertThat(events("a")).containsExactly("set");
+        call(write);
+        run("wait 1s", "settle");
+        assertThat(events("a")).containsExactly("set", "expired", write.startsWith("SET") ? "set" : "incrby");
+    }
+
+    private List<String> events(String key) {
+        return changes("w1").stream()
+                .flatMap(
+                        change -> change instanceof Change.Publish(Publication each) ? Stream.of(each) : Stream.empty())
+                .filter(each -> each.channel().equals(Bytes.utf8("__keyspace@0__:" + key)))
+                .map(each -> each.message().toString())
+                .toList();
+    }
+
     private void failOver() {
         run(
                 "crash w1",

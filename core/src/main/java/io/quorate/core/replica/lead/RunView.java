@@ -56,6 +56,13 @@ final class RunView {
                 .map(batch.evaluation()::toWallTime);
     }
 
+    /** Whether a client key has expired, but is not removed yet. */
+    boolean isExpired(Bytes key) {
+        return read(Space.KEYS, key)
+                .filter(record -> hasExpired(record.expiresMillis()))
+                .isPresent();
+    }
+
     private boolean hasExpired(long expiresMillis) {
         if (expiresMillis > batch.logTimeMillis()) {
             return false;

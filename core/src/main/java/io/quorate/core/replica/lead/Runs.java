@@ -210,6 +210,7 @@ final class Runs {
         Keyspace keyspace = new Keyspace(shared, run.view::unexpired, run.view::page);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
         Reply reply = interpreter.run(log.next());
+        keyspace.announceOverwritten(run.view::isExpired);
         context.scripts.charge(interpreter.work());
         boolean isExceeded = keyspace.budget().isExceeded();
         if (isExceeded && (run.hasExceeded || !run.view.hasMisses())) {
