@@ -64,7 +64,7 @@ final class Transactions {
             when spec.name().equals("WATCH") -> Errors.failure("ERR WATCH inside MULTI is not allowed");
             case Prepared.Immediate _, Prepared.Keyed _ ->
                 transaction.add(prepared, bytes) ? Reply.QUEUED : full(transaction);
-            default -> {
+            case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Deferred _, Prepared.Control _ -> {
                 transaction.abort();
                 yield Errors.failure("ERR " + spec.name() + " is not possible in a transaction here: it is not about"
                         + " keys of one partition");
@@ -151,7 +151,8 @@ final class Transactions {
             switch (each) {
                 case Prepared.Immediate(var reply) -> replies.add(reply.get());
                 case Prepared.Keyed _ -> replies.add(next.next());
-                default -> throw new IllegalStateException("not in a transaction");
+                case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Deferred _, Prepared.Control _ ->
+                    throw new IllegalStateException("not in a transaction");
             }
         }
         return new Reply.Array(replies);
