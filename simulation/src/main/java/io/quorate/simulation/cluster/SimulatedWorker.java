@@ -48,6 +48,7 @@ public final class SimulatedWorker {
     private final SimulatedStore store;
     private final SimulatedHeartbeats heartbeats;
     private final SimulatedMaintenance maintenance;
+    private final RedisRetryCheck retries = new RedisRetryCheck();
     private SimulatedDisk disk = new SimulatedDisk();
     private UUID diskId;
     private long incarnation;
@@ -423,11 +424,14 @@ public final class SimulatedWorker {
                 cluster.network.send(
                         id, response.controller(), new Message.DirectiveReplies(List.of(response.reply())));
             }
-            case Effect.SendForward forward ->
+            case Effect.SendForward forward -> {
+                retries.forwarded(forward.request());
                 cluster.network.send(id, forward.worker(), new Message.Forward(forward.request()));
+            }
             case Effect.SendForwardReply reply ->
                 cluster.network.send(id, reply.worker(), new Message.ForwardReply(reply.reply()));
             case Effect.Respond done -> {
+                retries.answered(done.requestId(), done.reply());
                 time.publish(new Event.ResponseSent(done.requestId(), done.reply()));
                 cluster.observer().onResponse(done.requestId(), done.reply());
             }
