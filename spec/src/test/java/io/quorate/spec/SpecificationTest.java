@@ -35,8 +35,19 @@ class SpecificationTest {
 
     /** The models with more than 20,000 states, except for that of the default write quorum. */
     private static final Set<String> LARGE = Set.of(
-            "W1", "W3", "Moves", "Losses", "SlowDisks", "HealingW2", "HealingW3", "LeaseW2", "LeaseW3",
-            "WithoutAckOfTerm", "WithoutHigherTermEndsOlder", "WithoutElectInCurrentTerm", "WithoutBarrierFirst",
+            "W1",
+            "W3",
+            "Moves",
+            "Losses",
+            "SlowDisks",
+            "HealingW2",
+            "HealingW3",
+            "LeaseW2",
+            "LeaseW3",
+            "WithoutAckOfTerm",
+            "WithoutHigherTermEndsOlder",
+            "WithoutElectInCurrentTerm",
+            "WithoutBarrierFirst",
             "LeaseWithoutPromiseSurvives");
 
     private static final ExecutorService PROCESSORS =

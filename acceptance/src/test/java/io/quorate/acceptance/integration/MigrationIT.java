@@ -42,7 +42,8 @@ class MigrationIT {
             Programs.eventually(() -> assertThat(programs.printed("redis")).containsIgnoringCase("ready to accept"));
             long endMillis = System.currentTimeMillis() + 3_600_000;
             Map<Bytes, Bytes> wanted = fill(endMillis);
-            String command = "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
+            String command =
+                    "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
 
             assertThat(programs.start("dry", Map.of(), Programs.words(command + " --dry-run"))
                             .onExit()

@@ -106,7 +106,8 @@ class MixedReleasesIT {
             }
             load.add(Thread.ofVirtual().start(() -> curl(parts.address("w1"))));
             if (level != FeatureLevel.FIRST) {
-                List.of("w1", "w2", "w3").forEach(worker -> redisClients.add(new RedisStringLoad(parts, earlier, worker)));
+                List.of("w1", "w2", "w3")
+                        .forEach(worker -> redisClients.add(new RedisStringLoad(parts, earlier, worker)));
                 redisClients.forEach(redis -> load.add(Thread.ofVirtual().start(() -> sendStrings(redis))));
             }
 

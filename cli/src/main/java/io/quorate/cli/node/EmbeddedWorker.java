@@ -4,7 +4,7 @@ import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.Release;
 import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.worker.WorkerFailure;
-import io.quorate.server.wiring.worker.WorkerMetering;
+import io.quorate.server.wiring.worker.WorkerInstrumentation;
 import io.quorate.server.wiring.worker.WorkerMeters;
 import io.quorate.server.wiring.worker.WorkerNode;
 import io.quorate.server.wiring.worker.WorkerOptions;
@@ -46,8 +46,8 @@ public final class EmbeddedWorker implements Node {
         return running != null && running.isOpen();
     }
 
-    private WorkerMetering metering() {
-        return new WorkerMetering(telemetry::scrape, telemetry::recordRequest, telemetry::recordCommand);
+    private WorkerInstrumentation instrumentation() {
+        return new WorkerInstrumentation(telemetry::scrape, telemetry::recordRequest, telemetry::recordCommand);
     }
 
     private WorkerStats stats() {
@@ -64,7 +64,7 @@ public final class EmbeddedWorker implements Node {
     @Override
     public synchronized void start() throws StartupException {
         AtomicBoolean once = new AtomicBoolean();
-        node = WorkerNode.start(vertx, options, metering(), failure -> {
+        node = WorkerNode.start(vertx, options, instrumentation(), failure -> {
             if (once.compareAndSet(false, true)) {
                 // Runs on another thread, because stopping waits for the event loop that reported the exit.
                 Thread.ofVirtual().name("worker-exit").start(() -> onExit(failure));

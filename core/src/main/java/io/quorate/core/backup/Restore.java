@@ -46,7 +46,8 @@ public record Restore(
             long term,
             Optional<Restore> before,
             long wallMillis) {
-        long oldTerm = point.positions().stream().mapToLong(LogPosition::term).max().orElse(0);
+        long oldTerm =
+                point.positions().stream().mapToLong(LogPosition::term).max().orElse(0);
         long index = Stream.concat(point.positions().stream(), before.map(Restore::position).stream())
                 .mapToLong(LogPosition::index)
                 .max()

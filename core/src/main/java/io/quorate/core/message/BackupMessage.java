@@ -32,7 +32,8 @@ public sealed interface BackupMessage {
             implements BackupMessage {}
 
     /** Worker → controller: the commit positions of partitions whose leadership was confirmed after the request. */
-    record CommitPositions(long token, long requestedNanos, Map<Integer, LogPosition> positions) implements BackupMessage {}
+    record CommitPositions(long token, long requestedNanos, Map<Integer, LogPosition> positions)
+            implements BackupMessage {}
 
     /**
      * Worker → controller: upload progress.

@@ -62,7 +62,8 @@ public final class RestorePoints {
                 ? -1
                 : restorable.point().endedMillis()
                         - spans.getLast().last().point().endedMillis();
-        // If two restore points have equal positions, nothing was committed in between, so the first covers the interval.
+        // If two restore points have equal positions, nothing was committed in between, so the first covers the
+        // interval.
         if (stepMillis < 0
                 || (stepMillis > GAP_MILLIS
                         && !restorable
@@ -84,7 +85,10 @@ public final class RestorePoints {
     private static boolean isSuperseded(RestorePoint point, RestorePoint last) {
         return point.endedMillis() <= last.endedMillis()
                 && IntStream.range(0, point.positions().size())
-                        .allMatch(i -> point.positions().get(i).compareTo(last.positions().get(i)) <= 0);
+                        .allMatch(i -> point.positions()
+                                        .get(i)
+                                        .compareTo(last.positions().get(i))
+                                <= 0);
     }
 
     public List<Span> spans() {

@@ -81,7 +81,7 @@ final class CommandDispatcher {
         client.sent(spec.map(CommandSpec::name).orElse("NULL"));
         CommandFamily family = spec.map(CommandSpec::family).orElse(CommandFamily.OTHER);
         try {
-            if (!ALLOWED_BEFORE_AUTH.contains(name) && !client.rights().allowsAnything()) {
+            if (!ALLOWED_BEFORE_AUTH.contains(name) && !client.permissions().allowsAnything()) {
                 throw notAllowed(name);
             }
             if (spec.isEmpty()) {
@@ -100,7 +100,7 @@ final class CommandDispatcher {
                 throw new CommandException(
                         "ERR the last SELECT failed; nothing was done, and the connection is closed");
             }
-            if (!spec.get().isAllowed(arguments, client.database(), client.rights())) {
+            if (!spec.get().isAllowed(arguments, client.database(), client.permissions())) {
                 throw notAllowed(name);
             }
             spec.get().checkKeys(arguments, client.database());

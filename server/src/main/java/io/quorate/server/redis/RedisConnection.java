@@ -154,7 +154,7 @@ final class RedisConnection {
                     .apply(socket.channelHandlerContext().pipeline())
                     .ifPresent(client::certified);
         }
-        decoder.limit(client.rights().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
+        decoder.limit(client.permissions().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
         return switch (decoder.next()) {
             case Decoded.Complete(List<Bytes> words, int bytes) -> {
                 dispatcher.dispatch(words, bytes);

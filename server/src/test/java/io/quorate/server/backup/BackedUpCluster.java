@@ -157,7 +157,8 @@ final class BackedUpCluster {
                         spool.names().size() > 5,
                         problem),
                 now);
-        rounds.received(new BackupMessage.CommitPositions(token, nanos, Map.of(0, positions.get(0), 1, positions.get(1))), now);
+        rounds.received(
+                new BackupMessage.CommitPositions(token, nanos, Map.of(0, positions.get(0), 1, positions.get(1))), now);
         states.put(
                 List.copyOf(positions),
                 IntStream.range(0, PARTITIONS).boxed().flatMap(this::records).toList());

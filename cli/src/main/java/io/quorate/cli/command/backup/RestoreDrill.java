@@ -110,7 +110,8 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
                 Setting.REQUEST_TIMEOUT,
                 "60"));
         flags.put(
-                Setting.PARTITIONS, Integer.toString(restorePoint.point().positions().size()));
+                Setting.PARTITIONS,
+                Integer.toString(restorePoint.point().positions().size()));
         secrets.keyFile().ifPresent(file -> flags.put(Setting.BACKUP_KEY_FILE, file.toString()));
         secrets.s3File().ifPresent(file -> flags.put(Setting.BACKUP_S3_FILE, file.toString()));
         RunningCluster started = onFreePorts(Settings.of(Role.CLUSTER, flags, Map.of(), PropertiesFile.NONE));

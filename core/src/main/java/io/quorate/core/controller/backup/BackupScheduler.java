@@ -218,7 +218,8 @@ public final class BackupScheduler {
     private void reached(RestorePoint point) {
         newest = Optional.of(point);
         for (int number = 0; number < partitions.size(); number++) {
-            coverage.chainTo(number, point.positions().get(number)).ifPresent(chain -> coverage.discardBefore(chain.copy()));
+            coverage.chainTo(number, point.positions().get(number))
+                    .ifPresent(chain -> coverage.discardBefore(chain.copy()));
         }
     }
 

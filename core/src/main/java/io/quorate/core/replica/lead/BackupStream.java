@@ -49,8 +49,8 @@ public final class BackupStream {
     /** Reports the last committed entry once the lease confirms it; a deposed leader would omit acknowledged writes. */
     public void reportCommitPosition(BackupMessage.Round round) {
         emitApplied();
-        Effect end =
-                new Effect.ReportCommitPosition(round, replica.partition, replica.table().applied());
+        Effect end = new Effect.ReportCommitPosition(
+                round, replica.partition, replica.table().applied());
         lease.confirm(new Lease.Claim(
                 Origin.NONE, context.nanos(), context.nanos() + CONFIRM_NANOS, () -> context.emit(end), _ -> {}));
     }

@@ -43,7 +43,7 @@ final class UiKeysHandler {
     void handle(Exchange exchange) {
         Query query = exchange.query(PARAMETERS);
         KeyQuery keys = KeyPages.query(query);
-        if (!exchange.rights().canRead(keys.prefix())) {
+        if (!exchange.permissions().canRead(keys.prefix())) {
             exchange.auditForbidden();
             throw ProblemException.of(exchange.caller().denial());
         }

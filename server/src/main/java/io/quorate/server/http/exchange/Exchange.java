@@ -104,7 +104,7 @@ public final class Exchange {
     }
 
     /** Returns the caller's current permissions. */
-    public Permissions rights() {
+    public Permissions permissions() {
         return access == null ? Permissions.NONE : access.of(caller);
     }
 

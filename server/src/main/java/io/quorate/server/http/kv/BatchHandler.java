@@ -42,15 +42,16 @@ public final class BatchHandler {
             throw ProblemException.badRequest(
                     "Specify the conditions of a batch in its items, with ifMatch or ifNoneMatch.");
         }
-        exchange.readBody(settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
-            JsonNode document = document(body);
-            List<BatchOperation> items = items(document.path("items"));
-            if (document.path("atomic").booleanValue(false)) {
-                executeAtomically(exchange, items, parameters);
-            } else {
-                executeIndependently(exchange, items, parameters);
-            }
-        });
+        exchange.readBody(
+                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
+                    JsonNode document = document(body);
+                    List<BatchOperation> items = items(document.path("items"));
+                    if (document.path("atomic").booleanValue(false)) {
+                        executeAtomically(exchange, items, parameters);
+                    } else {
+                        executeIndependently(exchange, items, parameters);
+                    }
+                });
     }
 
     private static JsonNode document(Bytes body) {

@@ -61,7 +61,7 @@ public final class WatchHandler {
     }
 
     private static boolean mayContinue(Exchange exchange, Bytes prefix) {
-        boolean allowed = exchange.rights().canRead(prefix);
+        boolean allowed = exchange.permissions().canRead(prefix);
         if (!allowed) {
             exchange.auditForbidden();
         }

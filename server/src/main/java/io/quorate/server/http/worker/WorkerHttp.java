@@ -165,7 +165,7 @@ public final class WorkerHttp {
     /** Returns one page of the keys stored on this worker. */
     private void keys(Exchange exchange) {
         KeyQuery query = KeyPages.query(exchange.query(KeyPages.PARAMETERS));
-        if (!exchange.rights().canRead(query.prefix())) {
+        if (!exchange.permissions().canRead(query.prefix())) {
             throw ProblemException.of(access.deny(exchange.caller(), exchange.method() + " " + exchange.path()));
         }
         if (access.auditsAllRequests()) {

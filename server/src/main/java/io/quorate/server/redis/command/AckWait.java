@@ -107,7 +107,7 @@ final class AckWait {
             inFlight--;
             if (outcome instanceof Outcome.Applied applied) {
                 ackTracker.applied(write.partition(), applied);
-            } else if (!client.rights().canRead(key)) {
+            } else if (!client.permissions().canRead(key)) {
                 probeKeys.remove(write.partition());
             }
             advance();
@@ -117,7 +117,7 @@ final class AckWait {
     private Optional<Bytes> probeKey(AckTracker.LastWrite write) {
         return probeKeys.computeIfAbsent(
                 write.partition(),
-                partition -> client.rights().readablePrefixes().stream()
+                partition -> client.permissions().readablePrefixes().stream()
                         .flatMap(prefix -> keyIn(partition, prefix).stream())
                         .findFirst());
     }

@@ -82,7 +82,7 @@ public final class ClientCommands {
 
     /** Lists the clients of all workers. IDs are unique only within a worker, so they select among this one's clients. */
     private static Prepared list(Arguments arguments, ClientState client) throws CommandException {
-        if (!client.rights().monitor()) {
+        if (!client.permissions().monitor()) {
             client.auditDenial("CLIENT LIST");
             throw Errors.notAllowed("client|list");
         }

@@ -132,7 +132,7 @@ public final class ClientState {
         this.cluster = cluster.apply(this::caller);
         this.settings = this.cluster.settings();
         this.positions = positions;
-        this.subscriber = new Subscriber(output, this::rights);
+        this.subscriber = new Subscriber(output, this::permissions);
         this.caller = Caller.anonymous(address());
     }
 
@@ -161,7 +161,7 @@ public final class ClientState {
     }
 
     /** Returns the client's current permissions. */
-    public Permissions rights() {
+    public Permissions permissions() {
         return settings.access().of(caller);
     }
 

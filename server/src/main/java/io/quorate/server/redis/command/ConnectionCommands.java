@@ -85,7 +85,7 @@ final class ConnectionCommands {
         int chosen = version;
         Bytes wanted = name;
         Supplier<Reply> reply = () -> {
-            if (!client.rights().allowsAnything()) {
+            if (!client.permissions().allowsAnything()) {
                 client.auditDenial("HELLO");
                 return NOT_AUTHENTICATED;
             }

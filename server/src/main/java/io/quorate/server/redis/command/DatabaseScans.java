@@ -38,7 +38,7 @@ final class DatabaseScans {
 
     /** Scans the database that the client has selected now. */
     static DatabaseScans of(ClientState client) {
-        return new DatabaseScans(client.cluster(), client.database(), client.rights());
+        return new DatabaseScans(client.cluster(), client.database(), client.permissions());
     }
 
     int partitions() {

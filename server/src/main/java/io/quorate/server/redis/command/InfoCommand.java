@@ -57,7 +57,7 @@ final class InfoCommand {
     private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
         ClientRegistry registry = client.registry();
         Cluster cluster = client.cluster();
-        Permissions rights = client.rights();
+        Permissions rights = client.permissions();
         Consumer<Optional<List<KeyCount.Count>>> onListed = counts -> {
             registry.listingEnded();
             onCounted.accept(counts);

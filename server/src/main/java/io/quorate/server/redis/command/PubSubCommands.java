@@ -99,7 +99,7 @@ public final class PubSubCommands {
     }
 
     private static List<Topic> allowed(List<Topic> topics, String command, ClientState client) throws CommandException {
-        if (!topics.stream().allMatch(topic -> client.rights().canRead(topic.prefix()))) {
+        if (!topics.stream().allMatch(topic -> client.permissions().canRead(topic.prefix()))) {
             client.auditDenial(command);
             throw new CommandException(
                     "NOPERM this user has no permissions to access one of the channels used as arguments");
@@ -139,7 +139,7 @@ public final class PubSubCommands {
                 .topics(
                         filter,
                         names -> new Reply.Array(names.stream()
-                                .filter(client.rights()::canRead)
+                                .filter(client.permissions()::canRead)
                                 .<Reply>map(Reply.Bulk::new)
                                 .toList()),
                         callback));

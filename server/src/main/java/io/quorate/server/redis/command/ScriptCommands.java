@@ -115,7 +115,7 @@ final class ScriptCommands {
 
     /** The cache is shared by all users, so only an administrator may empty it. */
     private static Prepared flush(Arguments arguments, ClientState client) throws CommandException {
-        if (!client.rights().admin()) {
+        if (!client.permissions().admin()) {
             client.auditDenial("SCRIPT FLUSH");
             throw Errors.notAllowed("script|flush");
         }

@@ -43,7 +43,7 @@ final class ServerCommands {
         if (arguments.count() < 4) {
             throw Errors.arity("config|set");
         }
-        if (!client.rights().admin()) {
+        if (!client.permissions().admin()) {
             client.auditDenial("CONFIG SET");
             throw Errors.notAllowed("config|set");
         }

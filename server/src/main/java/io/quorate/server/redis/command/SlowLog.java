@@ -98,7 +98,7 @@ public final class SlowLog {
         if (arguments.count() > (subcommand.equals("GET") ? 3 : 2)) {
             throw Errors.arity("slowlog|" + subcommand);
         }
-        if (!client.rights().monitor()) {
+        if (!client.permissions().monitor()) {
             client.auditDenial("SLOWLOG " + subcommand);
             throw Errors.notAllowed("slowlog|" + subcommand);
         }
@@ -112,7 +112,7 @@ public final class SlowLog {
             case "GET" ->
                 new Reply.Array(entries.stream()
                         .limit(count < 0 ? MAX_ENTRIES : count)
-                        .map(entry -> reply(entry, client.rights()))
+                        .map(entry -> reply(entry, client.permissions()))
                         .toList());
             case "LEN" -> new Reply.Int(entries.size());
             default -> {

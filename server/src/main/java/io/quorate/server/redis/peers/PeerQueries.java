@@ -102,13 +102,13 @@ public final class PeerQueries {
     }
 
     /** Sends the query to one worker, and ignores its answer. */
-    public void tell(String worker, PeerQuery query) {
+    public void sendOneWay(String worker, PeerQuery query) {
         send(worker, new Message.Query(++lastId, query));
     }
 
     /** Sends the query to the connected workers, and ignores their answers. */
     public void tellConnected(PeerQuery query) {
-        connected.forEach(worker -> tell(worker, query));
+        connected.forEach(worker -> sendOneWay(worker, query));
     }
 
     private boolean send(String worker, Message.Query query) {

@@ -67,7 +67,8 @@ public final class SubscriptionCounts {
         this.peers = peers;
         this.scheduler = scheduler;
         this.periodStartNanos = scheduler.nanos();
-        peers.onMissed(worker -> peers.tell(worker, query(Kind.ALL_COUNTS, List.of(local.counts, local.patterns))));
+        peers.onMissed(
+                worker -> peers.sendOneWay(worker, query(Kind.ALL_COUNTS, List.of(local.counts, local.patterns))));
         peers.serve(Kind.CHANGED_COUNTS, this::received);
         peers.serve(Kind.ALL_COUNTS, (worker, pairs) -> {
             remote.keySet().removeIf(each -> each.equals(worker) || !peers.isRegistered(each));

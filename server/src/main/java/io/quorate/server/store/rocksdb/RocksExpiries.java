@@ -53,7 +53,8 @@ final class RocksExpiries {
     void written(@Nullable ReplicaState before, ReplicaState state, List<StoredChange> changes) {
         long earliest = before == null ? Long.MIN_VALUE : headMillis(before);
         for (StoredChange change : changes) {
-            earliest = Math.min(earliest, change.record().map(Record::expiresMillis).orElse(Record.NEVER));
+            earliest = Math.min(
+                    earliest, change.record().map(Record::expiresMillis).orElse(Record.NEVER));
         }
         heads.put(state.meta().partition(), new Head(state, earliest));
         try {
@@ -96,7 +97,9 @@ final class RocksExpiries {
             }
         }
         remove(stale);
-        heads.put(partition, new Head(state, due.isEmpty() ? nextMillis : due.getFirst().expiresMillis()));
+        heads.put(
+                partition,
+                new Head(state, due.isEmpty() ? nextMillis : due.getFirst().expiresMillis()));
         return new Expiries(due, nextMillis);
     }
 

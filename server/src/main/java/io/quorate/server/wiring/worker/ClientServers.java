@@ -36,7 +36,7 @@ final class ClientServers {
             LocalWorkerService service,
             WorkerOptions options,
             SecureLinks secure,
-            WorkerMetering metering,
+            WorkerInstrumentation instrumentation,
             AccessService access,
             SharedState shared) {
         this.service = service;
@@ -50,14 +50,14 @@ final class ClientServers {
                 .withAccess(access, secure);
         this.positions =
                 new ScanPositionClient(vertx, secure.nodes(), options.settings().millis(Setting.REQUEST_TIMEOUT));
-        this.redis = redis(vertx, context, service, options, secure, metering, positions, access, shared);
+        this.redis = redis(vertx, context, service, options, secure, instrumentation, positions, access, shared);
         this.http = new WorkerHttp(
                 vertx,
                 context,
                 service,
                 settings,
-                metering.scrape(),
-                metering.http(),
+                instrumentation.scrape(),
+                instrumentation.http(),
                 cursor -> redis.flatMap(server -> server.position(cursor)));
     }
 
@@ -71,7 +71,7 @@ final class ClientServers {
             WorkerService service,
             WorkerOptions options,
             SecureLinks secure,
-            WorkerMetering metering,
+            WorkerInstrumentation instrumentation,
             ScanPositionClient positions,
             AccessService access,
             SharedState shared) {
@@ -100,7 +100,7 @@ final class ClientServers {
                                 new PositionSource.Result.Known(position);
                             case ScanPositionClient.Result.NotReached _ -> new PositionSource.Result.NotReached();
                         }));
-        return Optional.of(new WorkerRedis(vertx, context, service, settings, metering.redis(), source));
+        return Optional.of(new WorkerRedis(vertx, context, service, settings, instrumentation.redis(), source));
     }
 
     /** Binds the ports, or fails with a message for the operator. */

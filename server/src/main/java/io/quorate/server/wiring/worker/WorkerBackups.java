@@ -15,7 +15,8 @@ final class WorkerBackups {
     final RestoreRunner restorer;
 
     private final PeerLinks links;
-    private final IdentityHashMap<BackupMessage.Round, BackupMessage.CommitPositions> positions = new IdentityHashMap<>();
+    private final IdentityHashMap<BackupMessage.Round, BackupMessage.CommitPositions> positions =
+            new IdentityHashMap<>();
     private String controller = "";
     private boolean roundReceived;
 
@@ -45,7 +46,8 @@ final class WorkerBackups {
     }
 
     void reportCommitPosition(Effect.ReportCommitPosition report) {
-        positions.computeIfAbsent(
+        positions
+                .computeIfAbsent(
                         report.round(),
                         round -> new BackupMessage.CommitPositions(
                                 round.token(), round.requestedNanos(), new TreeMap<>()))

@@ -128,10 +128,13 @@ public final class WorkerNode {
      * @throws StartupException if a setting, the directory or a port is unusable
      */
     public static WorkerNode start(
-            Vertx vertx, WorkerOptions options, WorkerMetering metering, Consumer<WorkerFailure> onFailure)
+            Vertx vertx,
+            WorkerOptions options,
+            WorkerInstrumentation instrumentation,
+            Consumer<WorkerFailure> onFailure)
             throws StartupException {
         WorkerNode node = new WorkerNode(vertx, options, onFailure);
-        BoundedWait.untilStarted(node.bind(metering), "worker", node::closeDisk);
+        BoundedWait.untilStarted(node.bind(instrumentation), "worker", node::closeDisk);
         return node;
     }
 
@@ -154,14 +157,14 @@ public final class WorkerNode {
         store.close();
     }
 
-    private Future<Void> bind(WorkerMetering metering) {
+    private Future<Void> bind(WorkerInstrumentation instrumentation) {
         io.vertx.core.Promise<Void> bound = io.vertx.core.Promise.promise();
         context.runOnContext(_ -> new TcpPeerNetwork(
                         vertx, peerSettings(), RandomGenerator.getDefault(), secure.peers())
                 .open(Optional.of(new HostPort(options.host(), options.peerPort())), this::peerIdentity, events)
                 .compose(opened -> {
                     links = opened;
-                    return startServers(metering, opened);
+                    return startServers(instrumentation, opened);
                 })
                 .map(ports -> {
                     startServices(ports);
@@ -177,7 +180,7 @@ public final class WorkerNode {
                 Math.min(standard.maxQueuedBytes(), options.memory().workBytes() / PEER_QUEUE_DIVISOR));
     }
 
-    private Future<ClientServers.Bound> startServers(WorkerMetering metering, PeerLinks opened) {
+    private Future<ClientServers.Bound> startServers(WorkerInstrumentation instrumentation, PeerLinks opened) {
         LocalWorkerService service =
                 new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
         SharedState shared =
@@ -185,7 +188,7 @@ public final class WorkerNode {
         events.attach(shared.peers());
         loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
         ClientServers created =
-                new ClientServers(vertx, context, service, options, secure, metering, authenticator, shared);
+                new ClientServers(vertx, context, service, options, secure, instrumentation, authenticator, shared);
         servers = created;
         return created.start();
     }

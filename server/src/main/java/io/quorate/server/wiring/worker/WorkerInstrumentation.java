@@ -11,4 +11,4 @@ import java.util.function.Supplier;
  * @param http records HTTP requests
  * @param redis records Redis commands
  */
-public record WorkerMetering(Supplier<String> scrape, RequestMeter http, CommandMeter redis) {}
+public record WorkerInstrumentation(Supplier<String> scrape, RequestMeter http, CommandMeter redis) {}
