@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +75,10 @@ final class Gateway {
     private long nextResendNanos = Long.MAX_VALUE;
 
     private ClusterMap map = ClusterMap.EMPTY;
+
+    /** The map's routes, indexed by partition, because every request needs one. */
+    private List<Optional<PartitionRoute>> routes = List.of();
+
     private @Nullable Partitioning partitioning;
     /** The earliest time at which a waiting request is retried. */
     private long nextRetryNanos = Long.MAX_VALUE;
@@ -108,6 +113,7 @@ final class Gateway {
             return;
         }
         map = newer;
+        routes = IntStream.range(0, newer.partitions()).mapToObj(newer::route).toList();
         if (partitioning == null && newer.partitions() > 0) {
             partitioning = new Partitioning(newer.partitions());
         }
@@ -132,7 +138,8 @@ final class Gateway {
     }
 
     private Optional<PartitionRoute> route(GatewayRequest request) {
-        return partitionOf(request).flatMap(map::route);
+        int partition = partitioning == null ? Integer.MAX_VALUE : request.partition(partitioning);
+        return partition < routes.size() ? routes.get(partition) : Optional.empty();
     }
 
     /** Waits briefly for a reachable deposed leader to report the write's outcome, which is otherwise unknown. */

@@ -5,9 +5,9 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.redis.RunRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /**
  * Assigns each writing Redis request a slot, in which the partition stores its replies for retries. A slot is reused as
@@ -22,7 +22,7 @@ final class RetrySlots {
     }
 
     private final long gateway;
-    private final Map<Integer, Pool> pools = new TreeMap<>();
+    private final Map<Integer, Pool> pools = new HashMap<>();
     private long sequence;
 
     RetrySlots(Member self, long incarnation) {

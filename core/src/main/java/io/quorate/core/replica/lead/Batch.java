@@ -18,10 +18,8 @@ import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.EntrySizes;
 import io.quorate.core.replica.table.Lookup;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The log entry that the leader is building. The writes of one event loop iteration become one entry (group commit).
@@ -37,8 +35,6 @@ final class Batch {
     private final LogClock clock;
     private final UncommittedTail tail = new UncommittedTail();
     private List<Change> changes = new ArrayList<>();
-    private final Set<Bytes> keys = new HashSet<>();
-    private final Set<Bytes> ids = new HashSet<>();
     private int bytes;
     private long logTimeMillis;
     private ClockOffset offset = ClockOffset.NONE;
@@ -89,7 +85,7 @@ final class Batch {
 
     /** Whether the open entry changes the key. */
     boolean changes(Space space, Bytes key) {
-        return changedKeys(space).contains(key);
+        return !changes.isEmpty() && tail.isChangedBy(index(), space, key);
     }
 
     List<Change> openChanges() {
@@ -154,9 +150,9 @@ final class Batch {
 
     /** Closes the open entry unless it has room for changes to these keys and to the idempotency record. */
     void makeRoomFor(List<Bytes> wanted, Optional<Bytes> id) {
-        boolean conflicts = id.isPresent() && ids.contains(id.get());
+        boolean conflicts = id.isPresent() && changes(Space.IDEMPOTENCY, id.get());
         for (Bytes key : wanted) {
-            conflicts |= keys.contains(key);
+            conflicts |= changes(Space.KEYS, key);
         }
         if (conflicts || isFull() || changes.size() + wanted.size() >= MAX_CHANGES) {
             close();
@@ -186,7 +182,7 @@ final class Batch {
     }
 
     private void makeRoomFor(Change.Expire expire) {
-        if (changedKeys(expire.space()).contains(expire.key()) || isFull()) {
+        if (changes(expire.space(), expire.key()) || isFull()) {
             close();
         }
     }
@@ -195,24 +191,9 @@ final class Batch {
         return changes.size() >= MAX_CHANGES - 1 || bytes >= MAX_BYTES;
     }
 
-    private Set<Bytes> changedKeys(Space space) {
-        return switch (space) {
-            case KEYS -> keys;
-            case IDEMPOTENCY -> ids;
-        };
-    }
-
     /** Adds a change; the caller has made room for it. */
     void add(Change change) {
         tail.add(index(), change);
-        switch (change) {
-            case Change.Put put -> keys.add(put.key());
-            case Change.Delete delete -> keys.add(delete.key());
-            case Change.Expire expire -> changedKeys(expire.space()).add(expire.key());
-            case Change.RecordOutcome remember -> ids.add(remember.id());
-            case Change.RenewSession renew -> ids.add(renew.id());
-            case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
-        }
         if (changes.isEmpty()) {
             logTimeMillis();
             context.touch(replica.partition);
@@ -233,8 +214,6 @@ final class Batch {
         closedMillis = logTimeMillis;
         closedOffset = offset;
         changes = new ArrayList<>();
-        keys.clear();
-        ids.clear();
         bytes = 0;
     }
 }

@@ -24,6 +24,7 @@ import io.quorate.core.wire.RunCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs the units of one Redis request, so that it is applied at most once however often it is sent.
@@ -56,6 +57,9 @@ final class RunLog {
     /** The number of units up to the last one with changes. */
     private int changed;
 
+    /** The ID of the next record, once it is computed. */
+    private @Nullable Bytes recordId;
+
     private boolean isLast;
     private long lastIndex;
     private long publishedIndex;
@@ -81,7 +85,7 @@ final class RunLog {
             }
             replies.addAll(slot.get().replies());
             replyBytes += Reply.size(slot.get().replies());
-            recorded = replies.size();
+            recordedUpTo(replies.size());
             changed = recorded;
             isLast = slot.get().isLast();
             lastIndex = found.orElseThrow().revision().index();
@@ -91,8 +95,16 @@ final class RunLog {
     }
 
     private Bytes recordId() {
-        RunRequest.Attempt attempt = request.attempt().orElseThrow();
-        return IdempotencyIds.ofSlot(attempt.gateway(), attempt.slot(), recorded);
+        if (recordId == null) {
+            RunRequest.Attempt attempt = request.attempt().orElseThrow();
+            recordId = IdempotencyIds.ofSlot(attempt.gateway(), attempt.slot(), recorded);
+        }
+        return recordId;
+    }
+
+    private void recordedUpTo(int end) {
+        recorded = end;
+        recordId = null;
     }
 
     /** Whether another unit may run. */
@@ -196,8 +208,12 @@ final class RunLog {
         if (end == recorded && !isLast) {
             return;
         }
-        List<Reply> stored = new ArrayList<>(replies.subList(recorded, end));
-        stored.replaceAll(reply -> Reply.size(reply) > MAX_STORED_REPLY_BYTES ? NOT_STORED : reply);
+        List<Reply> stored = replies.subList(recorded, end);
+        if (replyBytes > MAX_STORED_REPLY_BYTES) {
+            stored = stored.stream()
+                    .map(reply -> Reply.size(reply) > MAX_STORED_REPLY_BYTES ? NOT_STORED : reply)
+                    .toList();
+        }
         Bytes encoded = RunCodecV1.encode(
                 new SlotRecord(request.attempt().orElseThrow().sequence(), isLast, publishedIndex > 0, stored));
         long now = batch.logTimeMillis();
@@ -205,7 +221,7 @@ final class RunLog {
                 Value.raw(encoded, ""), batch.revision(), now, now + context.settings.idempotencyMillis(), "");
         batch.add(new Change.RenewSession(recordId(), record));
         lastIndex = batch.index();
-        recorded = end;
+        recordedUpTo(end);
     }
 
     List<Reply> replies() {

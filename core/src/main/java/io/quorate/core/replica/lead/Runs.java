@@ -113,7 +113,7 @@ final class Runs {
             reject(origin, Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition);
             return;
         }
-        Map<Bytes, ScriptEngine.Program> programs = new TreeMap<>();
+        Map<Bytes, ScriptEngine.Program> programs = request.scripts().isEmpty() ? Map.of() : new TreeMap<>();
         for (RunRequest.Script script : request.scripts()) {
             Optional<ScriptEngine.Program> program = context.redis.program(script);
             if (program.isEmpty() && script.source().isEmpty()) {

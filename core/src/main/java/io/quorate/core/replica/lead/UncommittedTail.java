@@ -95,6 +95,12 @@ final class UncommittedTail {
         return !clears.isEmpty() && clears.stream().anyMatch(cleared -> cleared.contains(key));
     }
 
+    /** Whether the key's latest version is in the entry with this index. */
+    boolean isChangedBy(long index, Space space, Bytes key) {
+        Version version = versions(space).get(key);
+        return version != null && version.index() == index;
+    }
+
     Lookup lookup(Space space, Bytes key) {
         Version version = versions(space).get(key);
         if (version == null) {
