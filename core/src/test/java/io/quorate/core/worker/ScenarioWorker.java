@@ -156,16 +156,16 @@ final class ScenarioWorker {
     private void load(Effect.Load load) {
         try {
             Optional<Record> found = disk.read(load.partition(), load.space(), load.key());
-            act(running -> running.loaded(load.partition(), load.load(), found, now()));
+            act(running -> running.loaded(load.partition(), load.readId(), found, now()));
         } catch (DamagedException damaged) {
-            act(running -> running.loadFailed(load.partition(), load.load(), now()));
+            act(running -> running.loadFailed(load.partition(), load.readId(), now()));
         }
     }
 
     private void scan(Effect.Scan scan) {
         ScannedPage page =
                 scan.memory().page(scan.request(), (from, limit) -> disk.recordsFrom(scan.partition(), from, limit));
-        act(running -> running.scanned(scan.partition(), scan.load(), page, now()));
+        act(running -> running.scanned(scan.partition(), scan.readId(), page, now()));
     }
 
     private boolean isHeldBack(Effect effect) {

@@ -50,19 +50,19 @@ final class SimulatedStore {
         worker.whileAlive(time.random().nextLong(20_000, maxNanos), () -> {
             boolean readable = worker.disk().isReadable(load.partition(), load.space(), load.key());
             if (!readable && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT)) {
-                worker.submit(core -> core.loadFailed(load.partition(), load.load(), worker.now()));
+                worker.submit(core -> core.loadFailed(load.partition(), load.readId(), worker.now()));
                 return;
             }
             Optional<Record> found =
                     readable ? worker.disk().read(load.partition(), load.space(), load.key()) : Optional.empty();
-            worker.submit(core -> core.loaded(load.partition(), load.load(), found, worker.now()));
+            worker.submit(core -> core.loaded(load.partition(), load.readId(), found, worker.now()));
         });
     }
 
     void scan(Effect.Scan scan) {
         worker.whileAlive(time.random().nextLong(20_000, 900_000), () -> {
             if (isDamaged(scan.partition())) {
-                worker.submit(core -> core.loadFailed(scan.partition(), scan.load(), worker.now()));
+                worker.submit(core -> core.loadFailed(scan.partition(), scan.readId(), worker.now()));
                 return;
             }
             ScannedPage page = scan.memory()
@@ -70,7 +70,7 @@ final class SimulatedStore {
                             scan.request(),
                             (from, limit) ->
                                     worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, SCAN_BATCH)));
-            worker.submit(core -> core.scanned(scan.partition(), scan.load(), page, worker.now()));
+            worker.submit(core -> core.scanned(scan.partition(), scan.readId(), page, worker.now()));
         });
     }
 

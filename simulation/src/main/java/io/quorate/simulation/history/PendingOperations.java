@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The start and end events of unplaced operations, in a doubly linked list sorted by time. An operation is removed
- * (lifted) and reinserted in constant time.
+ * The start and end events of the operations that are not yet linearized, in a doubly linked list sorted by time. An
+ * operation is removed (lifted) and reinserted in constant time.
  *
  * <p>At equal times, starts sort before ends, so such operations count as concurrent.
  */

@@ -80,7 +80,10 @@ public final class WorkerTracker {
     public boolean fullReport;
 
     public final FailoverLimiter failoverLimiter = new FailoverLimiter();
+
+    /** The version of the access rules that the worker has. */
     public long accessVersion;
+
     public long mapVersion;
     long mapSentVersion;
     long mapSentNanos;

@@ -44,10 +44,10 @@ public sealed interface Effect {
     record Respond(long requestId, ClientReply reply) implements Effect {}
 
     /** Read the key from the store on the pool, then call {@code WorkerCore.loaded}. */
-    record Load(int partition, long load, Space space, Bytes key) implements Effect {}
+    record Load(int partition, long readId, Space space, Bytes key) implements Effect {}
 
     /** Merge the memtables with the store on the pool, then call {@code WorkerCore.scanned}. */
-    record Scan(int partition, long load, ScanRequest request, MemoryRange memory) implements Effect {}
+    record Scan(int partition, long readId, ScanRequest request, MemoryRange memory) implements Effect {}
 
     /** Add a committed entry to the backup. */
     record BackUp(int partition, Entry entry) implements Effect {}
@@ -89,7 +89,7 @@ public sealed interface Effect {
     /** Discard the staged chunks; no call follows. */
     record AbandonSnapshot(int partition, long transfer) implements StoreWork {}
 
-    /** Compute the digest of the stored state, then call {@code WorkerCore.digested}. */
+    /** Compute the digest of the stored state, then call {@code WorkerCore.digested} with the comparison's ID. */
     record Digest(int partition, long comparison, long index) implements StoreWork {}
 
     /** Find at most {@code limit} records that have expired by that log time, then call {@code WorkerCore.expired}. */
@@ -98,7 +98,7 @@ public sealed interface Effect {
     /** Sync everything that was written to the store, then call {@code WorkerCore.storeSynced}. */
     record SyncStore(long checkpoint) implements Effect {}
 
-    /** Report the result of {@code WorkerCore.pull}. */
+    /** Report the result of {@code WorkerCore.pull}, an anti-entropy repair. */
     record PullDone(long requestId, int partitions, int behind, int repaired, long bytes, long millis)
             implements Effect {}
 }

@@ -32,7 +32,10 @@ final class RunningBackup {
     final BackupScheduler scheduler;
     private final ControllerLoop loop;
     private final BackupSecrets secrets;
+
+    /** The random ID by which this controller identifies itself as the backup's writer. */
     private final long token;
+
     private @Nullable CatalogWriter writer;
 
     /** Completed and replaced whenever a write finishes, successfully or not. */

@@ -87,9 +87,9 @@ final class StoreExecutor {
         run(readers, () -> {
             try {
                 var record = store.read(load.partition(), load.space(), load.key());
-                core.post(running -> running.loaded(load.partition(), load.load(), record, clock.now()));
+                core.post(running -> running.loaded(load.partition(), load.readId(), record, clock.now()));
             } catch (DamagedException damage) {
-                readFailed(load.partition(), load.load(), damage);
+                readFailed(load.partition(), load.readId(), damage);
             }
         });
     }
@@ -99,9 +99,9 @@ final class StoreExecutor {
             try {
                 var page = scan.memory()
                         .page(scan.request(), (from, limit) -> store.recordsFrom(scan.partition(), from, limit));
-                core.post(running -> running.scanned(scan.partition(), scan.load(), page, clock.now()));
+                core.post(running -> running.scanned(scan.partition(), scan.readId(), page, clock.now()));
             } catch (DamagedException damage) {
-                readFailed(scan.partition(), scan.load(), damage);
+                readFailed(scan.partition(), scan.readId(), damage);
             }
         });
     }
