@@ -40,7 +40,7 @@ public final class TestCluster implements AutoCloseable {
     private static final int MAX_WORKERS = 16;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration MAX_AHEAD = Duration.ofDays(36_500);
+    private static final Duration MAX_CLOCK_SHIFT = Duration.ofDays(36_500);
     private static final Pattern HEALTHY = Pattern.compile(
             "\"summary\":\\{\"partitions\":[1-9].*?\"underReplicated\":0,\"leaderless\":0,\"moving\":0");
     private static final Pattern ALL_HAVE_LEADERS =
@@ -73,7 +73,7 @@ public final class TestCluster implements AutoCloseable {
     private final Set<String> cut = new HashSet<>();
     private final List<String> settings = new ArrayList<>();
     private final QuorateClient client;
-    private Duration ahead = Duration.ZERO;
+    private Duration clockShift = Duration.ZERO;
 
     private TestCluster(int workers, List<String> given) throws IOException {
         for (int number = 0; number <= workers; number++) {
@@ -141,7 +141,7 @@ public final class TestCluster implements AutoCloseable {
         running.put(
                 id,
                 (spare == null ? Host.take(role) : spare)
-                        .send("ahead", Long.toString(ahead.toMillis()))
+                        .send("ahead", Long.toString(clockShift.toMillis()))
                         .send(
                                 role,
                                 String.join("\t", settings),
@@ -250,17 +250,17 @@ public final class TestCluster implements AutoCloseable {
 
     /** Advances the clocks of all nodes, for example to expire keys. Requests in flight may time out. */
     public synchronized void advance(Duration time) {
-        if (time.isNegative() || ahead.plus(time).compareTo(MAX_AHEAD) > 0) {
+        if (time.isNegative() || clockShift.plus(time).compareTo(MAX_CLOCK_SHIFT) > 0) {
             throw new IllegalArgumentException("Cannot advance the clocks by " + time
                     + ": the duration must not be negative, and the total is limited to 100 years.");
         }
-        ahead = ahead.plus(time);
-        running.keySet().forEach(id -> send(id, "ahead", Long.toString(ahead.toMillis())));
+        clockShift = clockShift.plus(time);
+        running.keySet().forEach(id -> send(id, "ahead", Long.toString(clockShift.toMillis())));
     }
 
     /** Returns the current time on the cluster's clocks. */
     public synchronized Instant now() {
-        return Instant.now().plus(ahead);
+        return Instant.now().plus(clockShift);
     }
 
     /** Waits up to a minute until every partition has a leader and all its replicas. */

@@ -138,7 +138,7 @@ public final class Replacement {
                 && hasCaughtUpQuorum(move.target(), leader)
                 && workers.canCommit(move.target())
                 && hasIntactMember(move.target(), tracker)) {
-            batch.startTerm(partition, tracker.termOnDisk, move.target(), "the new configuration is ready");
+            batch.startTerm(partition, tracker.termOnDisk, move.target(), "the new replicas have caught up");
         }
     }
 
