@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param version increases by one with every change
  * @param plan present while a continuous backup is running
  * @param restore the most recent restore into this cluster
- * @param tokens the writer tokens of recent active controllers, newest first; each is committed before it is used
+ * @param tokens the writer IDs of recent active controllers, newest first; each is committed before it is used
  */
 public record BackupState(long version, Optional<BackupPlan> plan, Optional<Restore> restore, List<Long> tokens) {
     public static final int MAX_TOKENS = 256;

@@ -105,7 +105,7 @@ final class DirectivePlanner {
         }
     }
 
-    /** Drops replicas that are in neither the current nor a retained configuration. Action {@code OrderDrop}. */
+    /** Drops replicas that are in neither the current nor a retained configuration. TLA+ action {@code OrderDrop}. */
     private void drop(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
         for (String holder : tracker.reports.keySet()) {
             workers.memberOf(holder)

@@ -91,7 +91,7 @@ public final class ReplicaRoles implements Replica.Role {
         return follower.leader().isPresent() ? PartitionReport.Role.FOLLOWER : PartitionReport.Role.FENCED;
     }
 
-    /** Persists a higher term and leaves the role of the old one. Action {@code RaiseTerm}. */
+    /** Persists a higher term and leaves the role of the old one. TLA+ action {@code RaiseTerm}. */
     void raiseTerm(long newTerm) {
         depose();
         replica.raiseTerm(newTerm);
@@ -110,7 +110,7 @@ public final class ReplicaRoles implements Replica.Role {
     }
 
     /**
-     * Becomes the leader if the directive names this incarnation and the replica's current term. Action {@code Lead}.
+     * Becomes the leader if the directive names this incarnation and the replica's current term. TLA+ action {@code Lead}.
      */
     public void lead(Directive.Lead directive) {
         boolean accepted = context.rules.acceptsLead(directive, replica.term(), context.incarnation)

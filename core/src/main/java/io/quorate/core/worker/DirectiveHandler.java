@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Executes the controller's directives. Replicas are created and dropped only by directive, and their terms outlive
- * them. Actions {@code Create} and {@code Drop}.
+ * them. TLA+ actions {@code Create} and {@code Drop}.
  */
 final class DirectiveHandler {
     private final WorkerContext context;

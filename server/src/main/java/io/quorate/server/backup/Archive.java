@@ -72,7 +72,7 @@ public final class Archive {
     /**
      * Identifies the cluster that owns a backup.
      *
-     * @param token the writer token of the controller that writes the catalog; 0 before the first
+     * @param token the writer ID of the controller that writes the catalog; 0 before the first
      * @param access the latest users and roles, without access tokens
      */
     public record Label(UUID cluster, long token, AccessRules access) {
@@ -150,7 +150,7 @@ public final class Archive {
      * Rejects a cluster that runs on copied data directories if the original cluster has written here since the copy
      * was made. The two would assign the same log positions to different entries.
      *
-     * @param tokens the writer tokens that this cluster has used
+     * @param tokens the writer IDs that this cluster has used
      */
     public Archive continuing(List<Long> tokens) {
         long last;

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Appends to the catalog on behalf of one active controller. The last page is rewritten with each addition until it is
- * full. Page names contain the writer's token, so a deposed controller overwrites nothing. Not thread-safe.
+ * full. Page names contain the writer's ID, so a deposed controller overwrites nothing. Not thread-safe.
  */
 public final class CatalogWriter {
     private static final int PAGE_ADDITIONS = 60;

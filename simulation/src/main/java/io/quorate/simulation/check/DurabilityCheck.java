@@ -48,7 +48,7 @@ public final class DurabilityCheck {
         if (position == null || cluster.controllers().isStale()) {
             return;
         }
-        cluster.controllers().decided().partition(partition).ifPresent(state -> {
+        cluster.controllers().committedState().partition(partition).ifPresent(state -> {
             boolean survives = state.retained().stream()
                     .map(RetainedConfiguration::configuration)
                     .anyMatch(each -> survivesEveryElection(each, partition, position));

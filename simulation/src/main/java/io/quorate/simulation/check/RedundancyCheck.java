@@ -25,20 +25,20 @@ public final class RedundancyCheck {
     }
 
     public void check(int partition) {
-        ClusterState decided = cluster.controllers().decided();
-        PartitionState now = decided.partition(partition).orElseThrow();
+        ClusterState metadata = cluster.controllers().committedState();
+        PartitionState now = metadata.partition(partition).orElseThrow();
         Seen before = seen.get(partition);
         long committedIndex = before != null && before.state.learners().equals(now.learners())
                 ? before.committedIndex
                 : replicas.committed(partition).last();
-        seen.put(partition, new Seen(now, committedIndex, Set.copyOf(decided.drained())));
+        seen.put(partition, new Seen(now, committedIndex, Set.copyOf(metadata.drained())));
         if (before == null || !before.state.inLearningPhase() || !now.inLastPhase()) {
             return;
         }
         boolean drains = before.state.configuration().members().stream()
                 .filter(member -> !now.configuration().contains(member))
                 .map(Member::worker)
-                .anyMatch(id -> before.drained.contains(id) && decided.drained().contains(id));
+                .anyMatch(id -> before.drained.contains(id) && metadata.drained().contains(id));
         for (Member successor : before.state.learners()) {
             SimulatedWorker worker = cluster.worker(successor.worker());
             if (drains

@@ -157,7 +157,7 @@ public final class SimulatedCluster {
      */
     public boolean mayLoseDisk(SimulatedWorker worker) {
         return !controllers.isStale()
-                && controllers.decided().partitions().values().stream()
+                && controllers.committedState().partitions().values().stream()
                         .allMatch(partition -> configurations(partition)
                                 .filter(each -> each.contains(worker.member()))
                                 .allMatch(each -> each.writeQuorum() > 1

@@ -69,7 +69,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         heartbeats.clear();
         pausedUntilNanos = 0;
         SimulatedCluster.Topology topology = cluster.topology();
-        boolean first = group.decided().settings().isEmpty();
+        boolean first = group.committedState().settings().isEmpty();
         core = new ControllerCore(
                 new ControllerSettings(
                         id,

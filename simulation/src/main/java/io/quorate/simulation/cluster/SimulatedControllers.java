@@ -87,7 +87,7 @@ public final class SimulatedControllers {
     }
 
     /** Returns the state that results from the committed commands. */
-    public ClusterState decided() {
+    public ClusterState committedState() {
         return metadata.state();
     }
 
@@ -124,18 +124,18 @@ public final class SimulatedControllers {
     private void commit(Command entry) {
         committed.add(entry);
         store();
-        List<SalvageRecord> salvages = decided().salvages();
+        List<SalvageRecord> salvages = committedState().salvages();
         StateChanges changes = metadata.committed(entry.bytes(), entry.epoch());
-        if (!salvages.equals(decided().salvages())) {
+        if (!salvages.equals(committedState().salvages())) {
             stale = false;
             minSurvivingLength = committed.size();
             cluster.coverage().record(Coverage.RareEvent.SALVAGED);
         }
         cluster.releases()
                 .checkReadBy(
-                        Stream.concat(ids().stream(), decided().workers().keySet().stream()),
+                        Stream.concat(ids().stream(), committedState().workers().keySet().stream()),
                         Math.max(
-                                decided().level(),
+                                committedState().level(),
                                 MetadataCodec.decodeCommand(entry.bytes()).level()));
         cluster.observer().onMetadataCommitted(changes);
     }
@@ -203,9 +203,9 @@ public final class SimulatedControllers {
                         : release(each));
         boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce
-                && (decided().level() < GroupChange.LEVEL
+                && (committedState().level() < GroupChange.LEVEL
                         || new GroupChange(ids(), releases.keySet())
-                                .problem(decided().level(), releases)
+                                .problem(committedState().level(), releases)
                                 .isPresent())) {
             fresh.forEach(SimulatedController::crash);
             return;
@@ -244,7 +244,7 @@ public final class SimulatedControllers {
                 .subList(random.nextInt(minSurvivingLength, committed.size() + 1), committed.size())
                 .clear();
         metadata = new CommittedMetadata(cluster.coverage());
-        committed.forEach(command -> decided().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
+        committed.forEach(command -> committedState().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
         SimulatedController survivor = newController();
         if (!cluster.hasBug(InjectedBug.SURVIVOR_DOES_NOT_LISTEN)) {
             survivor.markRecovered();

@@ -295,12 +295,12 @@ public final class SimulatedWorker {
 
     private boolean isDetectable(Image image) {
         return isBelowWatermark(image)
-                || Incarnation.isLater(cluster.controllers().decided().incarnationOf(member()), image.incarnation());
+                || Incarnation.isLater(cluster.controllers().committedState().incarnationOf(member()), image.incarnation());
     }
 
     /** Whether the snapshot is older than the recorded watermark, and so outside the undetectable window. */
     private boolean isBelowWatermark(Image image) {
-        Watermark recorded = cluster.controllers().decided().watermarkOf(member());
+        Watermark recorded = cluster.controllers().committedState().watermarkOf(member());
         return image.confirmed() < recorded.confirmed() || image.disk().lastSequence() < recorded.sequence();
     }
 

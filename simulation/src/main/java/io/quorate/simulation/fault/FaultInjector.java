@@ -70,7 +70,7 @@ public final class FaultInjector {
     /** A cluster-wide fault ignores the worker that triggered it. */
     private void inject(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
         FaultKind kind = planned.kind();
-        ClusterState state = cluster.controllers().decided();
+        ClusterState state = cluster.controllers().committedState();
         if (kind.isClusterWide()) {
             cluster.coverage().recordFault(kind, state);
             time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
@@ -94,7 +94,7 @@ public final class FaultInjector {
     /** Fires an armed fault if the worker is in its trigger step. */
     public void afterIteration(SimulatedWorker worker, WorkerCore core) {
         for (Armed armed : waiting) {
-            if (Coverage.isIn(core, armed.step(), cluster.controllers().decided())) {
+            if (Coverage.isIn(core, armed.step(), cluster.controllers().committedState())) {
                 fire(armed, worker, 1);
                 return;
             }
@@ -169,7 +169,7 @@ public final class FaultInjector {
         }
         waiting.stream()
                 .filter(armed -> cluster.coverage()
-                        .isIn(armed.step(), cluster.controllers().decided()))
+                        .isIn(armed.step(), cluster.controllers().committedState()))
                 .findFirst()
                 .ifPresent(armed ->
                         fire(armed, anyWorker(armed.random()), armed.random().nextLong(1, PROPAGATION_MICROS * 1_000)));
@@ -262,7 +262,7 @@ public final class FaultInjector {
     /** Corrupts a store, unless it could become the only replica while the corruption is undetected. */
     private void damageStore(SimulatedWorker worker, RandomGenerator random) {
         boolean replicated = cluster.controllers()
-                .decided()
+                .committedState()
                 .settings()
                 .filter(settings -> settings.effectiveWriteQuorum() > 1)
                 .isPresent();

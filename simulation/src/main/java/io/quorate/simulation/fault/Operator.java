@@ -41,10 +41,10 @@ public final class Operator {
         long untilNanos =
                 cluster.time.nanos() + random.nextInt(random.nextBoolean() ? 3 : MAX_DRAIN_POLLS) * POLL_NANOS;
         pollUntil(() -> {
-            if (stopped || !controllers.decided().drained().contains(worker.id)) {
+            if (stopped || !controllers.committedState().drained().contains(worker.id)) {
                 return true;
             }
-            if (!controllers.decided().needs(worker.id)) {
+            if (!controllers.committedState().needs(worker.id)) {
                 cluster.coverage().record(Coverage.RareEvent.DRAIN_DONE);
                 stop.run();
                 return true;
@@ -63,14 +63,14 @@ public final class Operator {
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
         for (int attempt = 0; attempt < MAX_DRAIN_POLLS; attempt++) {
             cluster.time.runUntil(cluster.time.nanos() + POLL_NANOS);
-            if (!controllers.decided().drained().contains(worker.id)
+            if (!controllers.committedState().drained().contains(worker.id)
                     || worker.core().orElseThrow().inspect().isEmpty()) {
                 return;
             }
         }
         throw new Violation(
                 Invariant.DRAIN_ENDS,
-                worker.id + " still has replicas: " + controllers.decided().partitions());
+                worker.id + " still has replicas: " + controllers.committedState().partitions());
     }
 
     void changeGroup(RandomGenerator random) {
@@ -132,11 +132,11 @@ public final class Operator {
     void stop() {
         stopped = true;
         pollUntil(() -> {
-            List<String> drained = List.copyOf(controllers.decided().drained());
+            List<String> drained = List.copyOf(controllers.committedState().drained());
             controllers.active().ifPresent(active -> drained.forEach(id -> active.drain(id, false)));
             // A removed worker that returns is drained when it registers.
             return drained.isEmpty()
-                    && controllers.decided().workers().size()
+                    && controllers.committedState().workers().size()
                             == cluster.workers().size();
         });
     }

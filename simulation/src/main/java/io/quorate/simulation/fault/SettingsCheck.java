@@ -52,7 +52,7 @@ public final class SettingsCheck {
     }
 
     private Optional<PartitionState> behind() {
-        ClusterState decided = cluster.controllers().decided();
+        ClusterState decided = cluster.controllers().committedState();
         return decided.partitions().values().stream()
                 .filter(each -> !each.established()
                         || !ControllerRules.STANDARD.matchesSettings(each.configuration(), settings()))
@@ -60,6 +60,6 @@ public final class SettingsCheck {
     }
 
     private ClusterSettings settings() {
-        return cluster.controllers().decided().settings().orElseThrow();
+        return cluster.controllers().committedState().settings().orElseThrow();
     }
 }

@@ -105,7 +105,7 @@ final class SceneReader {
         if (replica.leads()) {
             return replica.established() ? Role.LEADER : Role.ELECTED;
         }
-        return decided()
+        return committedState()
                         .filter(state -> state.learners().contains(worker.member()))
                         .isPresent()
                 ? Role.LEARNER
@@ -134,7 +134,7 @@ final class SceneReader {
     }
 
     ClusterScene ofCluster() {
-        Optional<PartitionState> state = decided();
+        Optional<PartitionState> state = committedState();
         Optional<Configuration> configuration = state.map(PartitionState::configuration);
         List<WorkerView> workers =
                 active().map(core -> core.workers(cluster.time.now())).orElse(List.of());
@@ -174,9 +174,9 @@ final class SceneReader {
         return cluster.controllers().active().flatMap(SimulatedController::core).filter(ControllerCore::active);
     }
 
-    private Optional<PartitionState> decided() {
+    private Optional<PartitionState> committedState() {
         return active().map(ControllerCore::state)
-                .orElse(cluster.controllers().decided())
+                .orElse(cluster.controllers().committedState())
                 .partition(partition);
     }
 }

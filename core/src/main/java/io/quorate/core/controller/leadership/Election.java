@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Chooses a term's leader from the replies to its fence. Action {@code Elect}.
+ * Chooses a term's leader from the replies to its fence. TLA+ action {@code Elect}.
  *
  * <p>As in Kafka, the controller elects and the replicas do not campaign. As in Raft, the most up-to-date log wins, by
  * term and then index. The fence is complete once F = N − W + 1 members of every retained configuration have replied,

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 
 /**
  * Re-replication and membership changes. A new replica catches up as a learner, and then a term with the new
- * configuration starts. Action {@code Replace}.
+ * configuration starts. TLA+ action {@code Replace}.
  *
  * <p>Lost and drained replicas are replaced, and the member count is adjusted to REPLICAS. A change of WRITE_QUORUM is
  * a move without learners. Repair also runs under a leader that is not established, because with W = N none can be

@@ -17,7 +17,7 @@ public interface ControllerRules {
 
     /**
      * Whether the members that replied to a fence together hold every committed entry. They do if they include F
-     * members of every retained configuration, or the most recently elected leader. Action {@code Elect} of the
+     * members of every retained configuration, or the most recently elected leader. TLA+ action {@code Elect} of the
      * specification.
      *
      * <p>Before the first leader, nothing is committed and any reply would be safe. The fence then waits for a write
@@ -36,7 +36,7 @@ public interface ControllerRules {
                         .allMatch(each -> count(each, replied) >= each.fenceQuorum());
     }
 
-    /** Whether a disk that starts with this watermark is stale. Action {@code Register} of the specification. */
+    /** Whether a disk that starts with this watermark is stale. TLA+ action {@code Register}. */
     default boolean isStaleDisk(Watermark started, Watermark reported) {
         return started.isBehind(reported);
     }

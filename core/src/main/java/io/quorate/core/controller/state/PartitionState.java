@@ -40,7 +40,7 @@ public record PartitionState(
     }
 
     /**
-     * Starts a higher term. The previous configuration is retained only if it had a leader. Action {@code StartTerm} of
+     * Starts a higher term. The previous configuration is retained only if it had a leader. TLA+ action {@code StartTerm} of
      * the specification.
      */
     PartitionState startTerm(long newTerm, Configuration next) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's view of one follower or learner, like {@code tracker.Progress} in etcd's raft. It lives for one term, so
- * only acknowledgements of that term count. Action {@code Heard}.
+ * only acknowledgements of that term count. TLA+ action {@code Heard}.
  *
  * <p>A member starts in {@code REPLICATE} mode and a learner in {@code PROBE}. A mismatch or a timeout leads to {@code
  * PROBE}, an acknowledgement back to {@code REPLICATE}, and a need for trimmed entries or a repair to {@code SNAPSHOT}.

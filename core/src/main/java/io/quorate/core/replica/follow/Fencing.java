@@ -7,7 +7,7 @@ import io.quorate.core.replica.state.WorkerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The follower's side of leases and elections. Actions {@code Grant} and {@code AnswerFence}.
+ * The follower's side of leases and elections. TLA+ actions {@code Grant} and {@code AnswerFence}.
  *
  * <p>Granting a lease is a promise not to help elect another leader while it lasts. The reply to a fence, the
  * counterpart of a Raft vote, is therefore sent only once the new term is durable and every granted lease has expired
@@ -27,7 +27,7 @@ public final class Fencing {
     }
 
     /**
-     * Assumes that a lease was granted just before the restart, because grants are not persisted. Action {@code Crash}
+     * Assumes that a lease was granted just before the restart, because grants are not persisted. TLA+ action {@code Crash}
      * in Lease.tla.
      */
     public void assumePromise() {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The follower role, the receiving side of Raft's AppendEntries. Actions {@code Accept} and {@code Acknowledge}.
+ * The follower role, the receiving side of Raft's AppendEntries. TLA+ actions {@code Accept} and {@code Acknowledge}.
  *
  * <p>The end of the log may be the conflicting tail of an older term. The follower therefore acknowledges and applies
  * only entries that the current leader has confirmed and that are durable here. A new term starts with nothing

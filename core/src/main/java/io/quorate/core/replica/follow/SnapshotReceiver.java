@@ -9,7 +9,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a snapshot in chunks and installs it as the replica's state. Action {@code InstallSnapshot}. */
+/** Receives a snapshot in chunks and installs it as the replica's state. TLA+ action {@code InstallSnapshot}. */
 public final class SnapshotReceiver {
     /** The reply to a chunk of an unknown transfer; the leader starts over. */
     public static final int RESTART = -1;

@@ -27,7 +27,7 @@ import io.quorate.core.replica.state.WorkerContext;
 import java.util.List;
 
 /**
- * The leader of a partition for one term. Actions {@code AppendBarrier}, {@code Commit} and {@code Establish}.
+ * The leader of a partition for one term. TLA+ actions {@code AppendBarrier}, {@code Commit} and {@code Establish}.
  *
  * <p>Like a Raft leader with its no-op entry, it first appends a barrier. Committing the barrier also commits all
  * inherited entries, so the leader serves only from then on: it is <em>established</em>. An entry is committed once W

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A leader's linearizable reads. Action {@code Read}.
+ * A leader's linearizable reads. TLA+ action {@code Read}.
  *
  * <p>The value is read first, and the lease is checked afterwards. A record that has expired by the leader's clock but not
  * by log time is read again once log time has caught up, so that no later leader finds it.

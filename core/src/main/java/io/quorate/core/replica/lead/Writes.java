@@ -34,7 +34,7 @@ import java.util.Optional;
 
 /**
  * A leader's write path: evaluate in arrival order, batch into entries, respond once committed and applied. Unlike in
- * etcd, the log holds the effects of commands, not the commands. Action {@code AppendWrite}.
+ * etcd, the log holds the effects of commands, not the commands. TLA+ action {@code AppendWrite}.
  *
  * <p>A command that depends on the key's state is evaluated against the uncommitted tail on top of the applied state.
  * If the key is not in memory, later commands on it queue behind the load, unless all keys were cleared meanwhile. A

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The leader lease, which proves that no other leader exists. Actions {@code RequestLease} and {@code TakeGrant}.
+ * The leader lease, which proves that no other leader exists. TLA+ actions {@code RequestLease} and {@code TakeGrant}.
  *
  * <p>While the lease is valid, reads need no messages, like etcd's lease-based reads. Otherwise a read waits until W
  * members have granted a request sent after the read arrived, like ReadIndex. The lease is renewed only on demand. It

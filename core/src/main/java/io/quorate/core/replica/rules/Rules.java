@@ -19,7 +19,7 @@ public interface Rules {
 
     /**
      * Returns the commit index: the highest index that W members, including the leader, have on disk. As in Raft,
-     * entries of earlier terms are committed only together with one of the current term. Action {@code Commit}.
+     * entries of earlier terms are committed only together with one of the current term. TLA+ action {@code Commit}.
      *
      * @param others the match indexes of the other members, -1 for none; may be reordered
      * @param barrier the first index of this term
@@ -35,13 +35,13 @@ public interface Rules {
         return candidate >= barrier ? candidate : 0;
     }
 
-    /** Whether the leader may serve clients. Action {@code Establish}. */
+    /** Whether the leader may serve clients. TLA+ action {@code Establish}. */
     default boolean serves(long commitIndex, long barrier) {
         return commitIndex >= barrier;
     }
 
     /**
-     * Returns the index that a follower acknowledges. Action {@code Acknowledge}.
+     * Returns the index that a follower acknowledges. TLA+ action {@code Acknowledge}.
      *
      * @param confirmed the last index known to match the current leader's log
      * @param durable the last index on this disk
@@ -85,7 +85,7 @@ public interface Rules {
 
     /**
      * Whether a replica accepts a directive to lead, which is valid for one term and one incarnation. A restarted
-     * leader may have lost entries that it had sent, so it never leads again in the same term. Action {@code Lead}.
+     * leader may have lost entries that it had sent, so it never leads again in the same term. TLA+ action {@code Lead}.
      */
     default boolean acceptsLead(Directive.Lead directive, long term, long incarnation) {
         return directive.term() == term && directive.incarnation() == incarnation;
@@ -93,7 +93,7 @@ public interface Rules {
 
     /**
      * Whether a follower's entry conflicts with the leader's at the same index, so that the log is truncated from
-     * there. A matching entry truncates nothing, because later entries may have been acknowledged. Action {@code
+     * there. A matching entry truncates nothing, because later entries may have been acknowledged. TLA+ action {@code
      * Accept}.
      *
      * @param held the term of the follower's entry
@@ -105,7 +105,7 @@ public interface Rules {
 
     /**
      * Returns the index up to which a restarted replica applies its log. Later entries may be uncommitted, so they wait
-     * for a leader's commit index. Action {@code Crash}.
+     * for a leader's commit index. TLA+ action {@code Crash}.
      *
      * @param known the highest commit index recorded in an entry of the log
      */
@@ -115,7 +115,7 @@ public interface Rules {
 
     /**
      * Whether conditions are evaluated on top of entries that the leader has appended but not committed, so that writes
-     * are evaluated in the order of the log. Action {@code AppendWrite}.
+     * are evaluated in the order of the log. TLA+ action {@code AppendWrite}.
      */
     default boolean countsUncommitted() {
         return true;
@@ -128,7 +128,7 @@ public interface Rules {
 
     /**
      * Whether a leader advances log time before it reports a record as expired by its own clock. Otherwise a successor
-     * with a slower clock would return the record again. Action {@code Read}.
+     * with a slower clock would return the record again. TLA+ action {@code Read}.
      */
     default boolean waitsForLogTime() {
         return true;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Crash recovery: rebuilds a worker's replicas from the store, then replays the shared log. Action {@code Crash}.
+ * Crash recovery: rebuilds a worker's replicas from the store, then replays the shared log. TLA+ action {@code Crash}.
  *
  * <p>An entry with a different term replaces the one at its index and truncates the rest. An entry that does not
  * continue the log predates a snapshot or a truncation, and is skipped.

@@ -153,7 +153,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return context.persist(record, this);
     }
 
-    /** Action {@code Sync}. */
+    /** TLA+ action {@code Sync}. */
     @Override
     public boolean recordDurable(long sequence) {
         boolean advanced = sequence > durableSequence;
@@ -167,7 +167,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         role.durable();
     }
 
-    /** Applies everything up to {@code index}, in order. Action {@code Apply}. */
+    /** Applies everything up to {@code index}, in order. TLA+ action {@code Apply}. */
     public void committed(long index) {
         if (index > commitIndex || table.applied().index() < commitIndex) {
             role.trimLog();

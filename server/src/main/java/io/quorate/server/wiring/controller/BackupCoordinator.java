@@ -84,7 +84,7 @@ final class BackupCoordinator implements BackupService {
         advanceRestore();
     }
 
-    /** Returns empty until the writer's token is committed. */
+    /** Returns empty until the writer's ID is committed. */
     private Optional<RunningBackup> startRunning(BackupPlan plan) {
         if (state.backup().tokens().contains(nextToken)) {
             return Optional.of(new RunningBackup(plan, nextToken++, loop, secrets));
