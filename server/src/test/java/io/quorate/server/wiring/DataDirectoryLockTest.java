@@ -41,7 +41,7 @@ class DataDirectoryLockTest {
         DataDirectory.open(root).close();
     }
 
-    private static String seenByAnotherProcess(Path lock) throws IOException {
+    private static String seenByAnotherProcess(Path lock) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -49,6 +49,8 @@ class DataDirectoryLockTest {
                         OtherProcess.class.getName(),
                         lock.toString())
                 .start();
+        // It holds a free lock until it exits.
+        assertThat(process.waitFor()).isZero();
         try (var output = process.inputReader()) {
             return output.readLine();
         }
