@@ -38,7 +38,8 @@ public final class RedundancyCheck {
         boolean drains = before.state.configuration().members().stream()
                 .filter(member -> !now.configuration().contains(member))
                 .map(Member::worker)
-                .anyMatch(id -> before.drained.contains(id) && metadata.drained().contains(id));
+                .anyMatch(
+                        id -> before.drained.contains(id) && metadata.drained().contains(id));
         for (Member successor : before.state.learners()) {
             SimulatedWorker worker = cluster.worker(successor.worker());
             if (drains

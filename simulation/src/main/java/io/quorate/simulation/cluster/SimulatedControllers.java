@@ -244,7 +244,8 @@ public final class SimulatedControllers {
                 .subList(random.nextInt(minSurvivingLength, committed.size() + 1), committed.size())
                 .clear();
         metadata = new CommittedMetadata(cluster.coverage());
-        committed.forEach(command -> committedState().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
+        committed.forEach(
+                command -> committedState().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
         SimulatedController survivor = newController();
         if (!cluster.hasBug(InjectedBug.SURVIVOR_DOES_NOT_LISTEN)) {
             survivor.markRecovered();

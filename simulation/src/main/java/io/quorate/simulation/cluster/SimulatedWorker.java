@@ -295,7 +295,8 @@ public final class SimulatedWorker {
 
     private boolean isDetectable(Image image) {
         return isBelowWatermark(image)
-                || Incarnation.isLater(cluster.controllers().committedState().incarnationOf(member()), image.incarnation());
+                || Incarnation.isLater(
+                        cluster.controllers().committedState().incarnationOf(member()), image.incarnation());
     }
 
     /** Whether the snapshot is older than the recorded watermark, and so outside the undetectable window. */

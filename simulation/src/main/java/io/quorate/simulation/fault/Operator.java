@@ -70,7 +70,8 @@ public final class Operator {
         }
         throw new Violation(
                 Invariant.DRAIN_ENDS,
-                worker.id + " still has replicas: " + controllers.committedState().partitions());
+                worker.id + " still has replicas: "
+                        + controllers.committedState().partitions());
     }
 
     void changeGroup(RandomGenerator random) {
