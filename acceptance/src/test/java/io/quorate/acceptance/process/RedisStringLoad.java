@@ -77,7 +77,6 @@ final class RedisStringLoad implements AutoCloseable {
             if (!isCausedByOverload(String.valueOf(error.getMessage()))) {
                 throw error;
             }
-            System.out.println("Tolerated at " + worker + ": " + error.getMessage());
         }
     }
 

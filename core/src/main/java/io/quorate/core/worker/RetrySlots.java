@@ -5,7 +5,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.redis.RunRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -22,7 +22,7 @@ final class RetrySlots {
     }
 
     private final long gateway;
-    private final Map<Integer, Pool> pools = new HashMap<>();
+    private final Map<Integer, Pool> pools = new LinkedHashMap<>();
     private long sequence;
 
     RetrySlots(Member self, long incarnation) {

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DataDirectoryLockTest {
 
-    /** Prints whether the file is locked. */
+    /** Writes into its second argument whether the first is locked. */
     static final class OtherProcess {
         private OtherProcess() {}
 
         public static void main(String[] arguments) throws IOException {
             try (FileChannel channel = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
-                System.out.println(channel.tryLock() == null ? "locked" : "free");
+                Files.writeString(Path.of(arguments[1]), channel.tryLock() == null ? "locked" : "free");
             }
         }
     }
@@ -42,17 +42,16 @@ class DataDirectoryLockTest {
     }
 
     private static String seenByAnotherProcess(Path lock) throws IOException, InterruptedException {
+        Path result = lock.resolveSibling("result");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         OtherProcess.class.getName(),
-                        lock.toString())
+                        lock.toString(),
+                        result.toString())
                 .start();
-        // It holds a free lock until it exits.
         assertThat(process.waitFor()).isZero();
-        try (var output = process.inputReader()) {
-            return output.readLine();
-        }
+        return Files.readString(result);
     }
 }
