@@ -1,4 +1,9 @@
-/** Runs Redis scripts in a Lua sandbox. Start with {@code LuaEngine}. */
+/**
+ * Runs Redis scripts in a Lua sandbox. Start with {@code LuaEngine}.
+ *
+ * <p>{@code Compiler} turns source into {@code Bytecode}, and {@code Machine} runs it. The classes named {@code
+ * …Library}, the JSON classes, {@code MessagePack} and {@code Struct} are the libraries that scripts can call.
+ */
 @NullMarked
 package io.quorate.lua;
 
