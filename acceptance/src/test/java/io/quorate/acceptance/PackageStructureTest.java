@@ -30,7 +30,8 @@ class PackageStructureTest {
             Map.entry("client", "json http timing protocol routing call stream"),
             Map.entry(
                     "core",
-                    "access cluster log redis redis.command backup scan message port wire watch controller.state "
+                    "access cluster log collection redis redis.collection redis.stream redis.command "
+                            + "backup scan message port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lead replica worker"),

@@ -8,7 +8,6 @@ import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Converts between replies and Lua values, for the protocol version that the script has chosen. */
 final class Replies {
@@ -47,12 +46,9 @@ final class Replies {
             case Reply.Array(List<Reply> items) -> array(items);
             case Reply.Push(List<Reply> items) -> array(items);
             case Reply.Members(List<Reply> items) -> isResp3 ? set(items) : array(items);
-            case Reply.Pairs(var pairs) ->
-                isResp3
-                        ? map(pairs)
-                        : array(pairs.stream()
-                                .flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()))
-                                .toList());
+            case Reply.Pairs(var pairs) -> isResp3 ? map(pairs) : array(Reply.flattened(pairs));
+            case Reply.Tuples(var pairs) -> array(isResp3 ? Reply.nested(pairs) : Reply.flattened(pairs));
+            case Reply.Groups(var pairs) -> isResp3 ? map(pairs) : array(Reply.nested(pairs));
         };
     }
 

@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A host with a few commands whose replies are those of Redis. */
 final class FakeHost implements ScriptEngine.Host {
@@ -53,11 +52,9 @@ final class FakeHost implements ScriptEngine.Host {
             case Reply.Array(List<Reply> items) -> describe(items);
             case Reply.Members(List<Reply> items) -> "~" + describe(items);
             case Reply.Push(List<Reply> items) -> ">" + describe(items);
-            case Reply.Pairs(var pairs) ->
-                "%"
-                        + describe(pairs.stream()
-                                .flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()))
-                                .toList());
+            case Reply.Pairs(var pairs) -> "%" + describe(Reply.flattened(pairs));
+            case Reply.Groups(var pairs) -> "%" + describe(Reply.flattened(pairs));
+            case Reply.Tuples(var pairs) -> describe(Reply.nested(pairs));
         };
     }
 

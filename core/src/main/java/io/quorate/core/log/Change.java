@@ -12,7 +12,15 @@ public sealed interface Change {
             case Put put -> Optional.of(put.key());
             case Delete delete -> Optional.of(delete.key());
             case Expire expire -> expire.space() == Space.KEYS ? Optional.of(expire.key()) : Optional.empty();
-            case RecordOutcome _, RenewSession _, Publish _, Clear _, Time _, Barrier _, Checksum _ -> Optional.empty();
+            case PutPage _,
+                    DeletePage _,
+                    RecordOutcome _,
+                    RenewSession _,
+                    Publish _,
+                    Clear _,
+                    Time _,
+                    Barrier _,
+                    Checksum _ -> Optional.empty();
         };
     }
 
@@ -27,7 +35,17 @@ public sealed interface Change {
     record Delete(Bytes key) implements Change {}
 
     /**
-     * Removes the client keys in the ranges. The same entry changes no other key.
+     * Stores a page of a collection. The same entry sets the collection's key. From feature level 4.
+     *
+     * @param record its revision is the entry's, and it never expires
+     */
+    record PutPage(Bytes key, Record record) implements Change {}
+
+    /** Removes a page, or all pages of a collection if the key {@linkplain PageKeys#isId is an ID}. From feature level 4. */
+    record DeletePage(Bytes key) implements Change {}
+
+    /**
+     * Removes the client keys and the pages in the ranges. The same entry changes no other key.
      *
      * @param keys anything but {@link KeyRanges#ALL} requires feature level 4
      */

@@ -5,12 +5,19 @@ public enum Space {
     /** The records that clients store. */
     KEYS(1),
     /** Idempotency records and sessions; see {@link IdempotencyIds}. */
-    IDEMPOTENCY(2);
+    IDEMPOTENCY(2),
+    /** The pages of Redis collections, from feature level 4; see {@link PageKeys}. */
+    PAGES(3);
 
     private final int code;
 
     Space(int code) {
         this.code = code;
+    }
+
+    /** Whether the space holds clients' data, which a clear removes and a backup restores. */
+    public boolean isClientData() {
+        return this != IDEMPOTENCY;
     }
 
     /** Returns the stored code, 1 to 127. Codes never change, and ascend in declaration order. */

@@ -2,6 +2,7 @@ package io.quorate.core.port;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
 import java.util.Comparator;
 import java.util.List;
@@ -35,11 +36,23 @@ public record Expiries(List<Due> due, long nextMillis) {
         return new Expiries(due, all ? Record.NEVER : expiring.get(due.size()).expiresMillis());
     }
 
-    /** A record and the time at which it expires. Ordered by that time. */
-    public record Due(Space space, Bytes key, long expiresMillis) implements Comparable<Due> {
+    /**
+     * A record and the time at which it expires. Ordered by that time.
+     *
+     * @param pagesId the ID of the pages that the record owns; empty if there are none
+     */
+    public record Due(Space space, Bytes key, long expiresMillis, Bytes pagesId) implements Comparable<Due> {
         private static final Comparator<Due> ORDER = Comparator.comparingLong(Due::expiresMillis)
                 .thenComparing(Due::space)
                 .thenComparing(Due::key);
+
+        public Due(Space space, Bytes key, long expiresMillis) {
+            this(space, key, expiresMillis, Bytes.EMPTY);
+        }
+
+        public static Due of(Space space, Bytes key, Record record) {
+            return new Due(space, key, record.expiresMillis(), StoredCollection.idOf(record.value()));
+        }
 
         @Override
         public int compareTo(Due other) {

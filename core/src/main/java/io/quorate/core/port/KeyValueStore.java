@@ -24,7 +24,7 @@ public interface KeyValueStore extends AutoCloseable {
      * Atomically writes changes and the replica's metadata. The changes are sorted by space and key, without
      * duplicates. Nothing is written unless {@code meta} has the current generation. Durable only after {@link #sync}.
      *
-     * @param cleared the records of {@link Space#KEYS} that are removed first
+     * @param cleared the records that are removed first, in each space that {@linkplain Space#isClientData holds data}
      */
     void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> changes);
 
@@ -38,6 +38,9 @@ public interface KeyValueStore extends AutoCloseable {
 
     /** The record under the key in the current generation, expired or not. */
     Optional<Record> read(int partition, Space space, Bytes key);
+
+    /** Whether the current generation has any record of {@link Space#PAGES}. */
+    boolean hasPages(int partition);
 
     /**
      * Returns the current generation's records of {@link Space#KEYS} from {@code from} on, ascending, including expired

@@ -1,5 +1,6 @@
 package io.quorate.core.redis;
 
+import io.quorate.core.collection.CollectionType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ public final class Budget {
     /** The values that a unit reads, and the size of its reply. */
     public static final long MAX_READ_BYTES = 16L << 20;
 
+    /** The elements of collections that a unit's commands return or combine. */
+    public static final int MAX_ELEMENTS = 250_000;
+
     /** The changes and messages of a unit, which must fit into one log entry together with its reply. */
     public static final long MAX_CHANGED_BYTES = 5L << 19;
 
@@ -28,6 +32,7 @@ public final class Budget {
             "the values have together more than " + MAX_READ_BYTES + " bytes: read fewer at a time";
 
     private long work;
+    private long readBytes;
     private @Nullable String exceeded;
 
     /** Counts a script's work; returns whether it may continue. */
@@ -37,6 +42,18 @@ public final class Budget {
             exceed("the script exceeded its budget of " + MAX_WORK + " steps");
         }
         return exceeded == null;
+    }
+
+    /**
+     * Counts a value or page that was read.
+     *
+     * @param type null for a string
+     */
+    void countRead(long bytes, @Nullable CollectionType type) {
+        readBytes += bytes;
+        if (readBytes > MAX_READ_BYTES) {
+            exceed(type == null ? READS_TOO_MUCH : READS_TOO_MUCH + ", with " + type.pagingCommand());
+        }
     }
 
     /** Stops the unit. The first reason is reported. */

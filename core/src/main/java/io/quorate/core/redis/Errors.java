@@ -56,6 +56,10 @@ public final class Errors {
         return new CommandException(SYNTAX);
     }
 
+    public static CommandException wrongType() {
+        return new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
+    }
+
     public static CommandException notAnInteger() {
         return new CommandException(NOT_AN_INTEGER);
     }

@@ -8,12 +8,16 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,10 +49,26 @@ public final class Keyspace {
         public static final Page EMPTY = new Page(List.of(), Optional.empty());
     }
 
-    /** Lists the unexpired stored keys of the partition. */
-    public interface Pages {
-        /** Returns about {@code limit} keys with the prefix, starting at {@code from}. */
-        Page read(Bytes prefix, Bytes from, int limit);
+    /** The stored data. A gateway below feature level 4 supplies only records. */
+    public interface Partition {
+
+        /** Returns the unexpired record of a stored key, with its expiry as a Unix time. */
+        Optional<Record> unexpired(Bytes storedKey);
+
+        /** Returns about {@code limit} unexpired keys with the prefix, starting at {@code from}. */
+        default Page page(Bytes prefix, Bytes from, int limit) {
+            throw new IllegalStateException("only a leader lists keys");
+        }
+
+        /** Returns the content of a collection's page; empty if it has to be loaded first. */
+        default Optional<Bytes> collectionPage(Bytes pageKey) {
+            throw new IllegalStateException("only a leader reads collections");
+        }
+
+        /** Returns an unused {@linkplain PageKeys ID} for pages. */
+        default Bytes newCollectionId(Bytes databasePrefix) {
+            throw new IllegalStateException("only a leader stores collections");
+        }
     }
 
     /** The pages that a unit lists. Each may have to be loaded, after which the unit runs again. */
@@ -81,6 +101,12 @@ public final class Keyspace {
             return isChanged && (value != null || !isRead || before.isPresent());
         }
 
+        /** Whether the unit stores a collection, or deletes one. */
+        public boolean changesCollection() {
+            Value subject = value == null ? before.map(Record::value).orElse(null) : value;
+            return subject != null && CollectionType.of(subject).isPresent();
+        }
+
         /** Returns the write that commits a changed key. */
         public Command write(Condition condition) {
             return value == null
@@ -101,30 +127,23 @@ public final class Keyspace {
     }
 
     private final Context context;
-    private final Function<Bytes, Optional<Record>> source;
-    private final Pages pages;
+    private final Partition partition;
+    private final PageOverlay collectionPages;
     private final Budget budget = new Budget();
     private final Map<Bytes, Cell> cells = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
     private KeyRanges cleared = KeyRanges.NONE;
     private int listedPages;
     private int listedKeys;
-    private long readBytes;
+    private final List<Bytes> droppedIds = new ArrayList<>(0);
+    private boolean hasRevealedRevision;
     private long changedBytes;
     private long touchedBytes;
 
-    /** Creates a keyspace for commands that name their keys. */
-    public Keyspace(Context context, Function<Bytes, Optional<Record>> source) {
-        this(context, source, (_, _, _) -> {
-            throw new IllegalStateException("only a leader lists keys");
-        });
-    }
-
-    /** @param source returns the unexpired record of a stored key, with its expiry as a Unix time */
-    public Keyspace(Context context, Function<Bytes, Optional<Record>> source, Pages pages) {
-        this.pages = pages;
+    public Keyspace(Context context, Partition partition) {
         this.context = context;
-        this.source = source;
+        this.partition = partition;
+        this.collectionPages = new PageOverlay(partition, budget);
     }
 
     public Context context() {
@@ -139,7 +158,86 @@ public final class Keyspace {
         return context.nowMillis();
     }
 
-    public Optional<Value> value(Bytes key) {
+    /** Returns a string. */
+    public Optional<Value> value(Bytes key) throws CommandException {
+        Optional<Value> value = stored(key);
+        if (value.isPresent() && isCollection(value.get())) {
+            throw Errors.wrongType();
+        }
+        return value;
+    }
+
+    /** A gateway below feature level 4 sees a collection as its summary. */
+    public static boolean isCollection(Value value) {
+        return CollectionType.of(value).isPresent() || value.contentType().equals(StoredCollection.SUMMARY_TYPE);
+    }
+
+    /** Opens a collection. Its changes take effect with {@link #save}, so open each key only once in a command. */
+    public Optional<StoredCollection> collection(Bytes key, CollectionType type) throws CommandException {
+        Optional<Value> value = stored(key);
+        if (value.isPresent() && !value.get().contentType().equals(type.contentType())) {
+            throw Errors.wrongType();
+        }
+        return value.map(stored -> StoredCollection.open(stored, collectionPages));
+    }
+
+    /** Like {@link #collection}, but returns an empty collection if the key does not exist. */
+    public StoredCollection collectionOrEmpty(Bytes key, CollectionType type) throws CommandException {
+        return collection(key, type).orElseGet(() -> newCollection(type));
+    }
+
+    public StoredCollection newCollection(CollectionType type) {
+        return new StoredCollection(type, collectionPages);
+    }
+
+    /**
+     * Stores a changed collection, keeping the key's TTL, and announces the events. Only a stream can be empty: any other
+     * key is then deleted. To replace a key's value with a new collection, delete the key first.
+     */
+    public void save(Bytes key, StoredCollection collection, String... events) {
+        boolean isRemoved = collection.length() == 0 && collection.type() != CollectionType.STREAM;
+        if (!isRemoved) {
+            put(key, encode(key, collection), new Lifetime.Keep());
+        }
+        for (String event : events) {
+            announce(KeyspaceEvents.classOf(collection.type()), event, key);
+        }
+        if (isRemoved && delete(key)) {
+            announce(KeyspaceEvents.GENERIC, "del", key);
+        }
+    }
+
+    private Value encode(Bytes key, StoredCollection collection) {
+        return collection.save(() -> partition.newCollectionId(pagePrefix(key)), collectionPages::write);
+    }
+
+    /** Returns the prefix that a clear of the key's database covers too. */
+    private Bytes pagePrefix(Bytes key) {
+        if (context.database() > 0) {
+            return Databases.prefix(context.database());
+        }
+        Bytes prefix = Databases.prefix(Databases.of(key));
+        return prefix.equals(key) ? Bytes.EMPTY : prefix;
+    }
+
+    /**
+     * Returns a key's value of any type, as another key can store it.
+     *
+     * @param isMoved whether the source is deleted, so that the destination can take over its pages
+     */
+    public Value valueFor(Bytes source, Bytes destination, boolean isMoved) {
+        Value value = stored(source).orElseThrow();
+        if (StoredCollection.idOf(value).isEmpty()
+                || (isMoved && pagePrefix(source).equals(pagePrefix(destination)))) {
+            return value;
+        }
+        StoredCollection copy = StoredCollection.open(value, collectionPages);
+        copy.detach();
+        return encode(destination, copy);
+    }
+
+    /** Returns a value of any type. That of a collection must not be stored under another key; see {@link #valueFor}. */
+    public Optional<Value> stored(Bytes key) {
         Value value = current(key).value;
         touchedBytes += value == null ? 0 : value.bytes().length();
         return Optional.ofNullable(value);
@@ -157,10 +255,15 @@ public final class Keyspace {
 
     /** Returns the revision that a stored key had before this unit, or {@link Revision#NONE}. */
     public Revision revision(Bytes storedKey) {
+        hasRevealedRevision = true;
         return read(cell(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
     }
 
-    /** Lists keys of a database other than 0; see {@link Pages#read}. Returns a last page once the budget is exceeded. */
+    public boolean hasRevealedRevision() {
+        return hasRevealedRevision;
+    }
+
+    /** Lists keys of a database other than 0; see {@link Partition#page}. Returns a last page once the budget is exceeded. */
     public Page page(Bytes prefix, Bytes from, int limit) {
         int database = context.database();
         Bytes storedPrefix = Databases.stored(database, prefix);
@@ -173,7 +276,7 @@ public final class Keyspace {
                 || start.length() > Limits.MAX_KEY_BYTES + 1) {
             return Page.EMPTY;
         }
-        Page stored = pages.read(storedPrefix, start, limit);
+        Page stored = partition.page(storedPrefix, start, limit);
         Set<Bytes> keys = new TreeSet<>(stored.keys());
         for (Cell cell : cells.values()) {
             Bytes key = cell.storedKey;
@@ -277,13 +380,46 @@ public final class Keyspace {
         long bytes = 0;
         for (Cell cell : cells.values()) {
             if (cell.isChanged() && bytes <= Budget.MAX_READ_BYTES) {
-                bytes += source.apply(cell.storedKey).map(Record::bytes).orElse(0L);
+                bytes += partition.unexpired(cell.storedKey).map(Record::bytes).orElse(0L);
                 if (isExpired.test(cell.storedKey)) {
                     context.events().expired(cell.storedKey).forEach(this::add);
                 }
             }
         }
         Collections.rotate(publications, -others);
+    }
+
+    /**
+     * Ends the unit by finding the collections whose pages no key owns any longer.
+     *
+     * @param replaced returns the value that a stored key had before the unit, even if it has expired; empty if the
+     *     partition has no pages
+     */
+    public void releasePages(Function<Bytes, Optional<Value>> replaced) {
+        Set<Bytes> owned = new LinkedHashSet<>();
+        for (Cell cell : cells.values()) {
+            if (cell.isChanged() && !budget.isExceeded()) {
+                Optional<Value> before = replaced.apply(cell.storedKey);
+                if (before.isPresent() && cell.before.isEmpty()) {
+                    budget.countRead(before.get().bytes().length(), null);
+                }
+                before.map(StoredCollection::idOf).filter(id -> !id.isEmpty()).ifPresent(droppedIds::add);
+                if (cell.value != null && cell.changesCollection()) {
+                    owned.add(StoredCollection.idOf(cell.value));
+                }
+            }
+        }
+        droppedIds.removeIf(owned::contains);
+        collectionPages.retain(owned);
+    }
+
+    /** The IDs of the pages that the unit drops; see {@link #releasePages}. */
+    public List<Bytes> droppedIds() {
+        return droppedIds;
+    }
+
+    public PageOverlay collectionPages() {
+        return collectionPages;
     }
 
     private void add(Publication publication) {
@@ -307,12 +443,12 @@ public final class Keyspace {
 
     /** An upper bound of what the changes and messages add to a log entry. */
     public long changedBytes() {
-        return changedBytes;
+        return changedBytes + collectionPages.changedBytes();
     }
 
     /** The size of all values that commands have looked at or written, counted each time. */
     public long touchedBytes() {
-        return touchedBytes;
+        return touchedBytes + collectionPages.touchedBytes();
     }
 
     private void markDatabase() {
@@ -345,14 +481,11 @@ public final class Keyspace {
             return cell;
         }
         cell.isRead = true;
-        cell.before = source.apply(cell.storedKey);
+        cell.before = partition.unexpired(cell.storedKey);
         if (cell.before.isPresent()) {
             Value stored = cell.before.get().value();
             cell.value = cell.isChanged ? cell.value : stored;
-            readBytes += stored.bytes().length();
-            if (readBytes > Budget.MAX_READ_BYTES) {
-                budget.exceed(Budget.READS_TOO_MUCH);
-            }
+            budget.countRead(stored.bytes().length(), null);
         }
         return cell;
     }
@@ -368,8 +501,9 @@ public final class Keyspace {
 
     private void countChange(long bytes) {
         changedBytes += bytes;
-        if (changedBytes > Budget.MAX_CHANGED_BYTES) {
-            budget.exceed("a command, transaction or script can write at most " + Budget.MAX_CHANGED_BYTES + " bytes");
+        if (changedBytes() > Budget.MAX_CHANGED_BYTES) {
+            budget.exceed("a command, transaction or script can write at most " + Budget.MAX_CHANGED_BYTES + " bytes"
+                    + (collectionPages.changedBytes() > 0 ? ": change fewer elements at a time, or use DEL" : ""));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.Publication;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -75,6 +76,16 @@ public record KeyspaceEvents(String flags, long version) {
             }
         }
         return List.of();
+    }
+
+    static char classOf(CollectionType type) {
+        return switch (type) {
+            case HASH -> 'h';
+            case LIST -> 'l';
+            case SET -> 's';
+            case ZSET -> 'z';
+            case STREAM -> 't';
+        };
     }
 
     public boolean has(char flag) {

@@ -41,6 +41,11 @@ public interface RedisEnvironment {
         return 0;
     }
 
+    /** Whether the store may have pages of collections in the partition. It is asked once in each term. */
+    default boolean storesPages(int partition) {
+        return false;
+    }
+
     /**
      * Reads a record from the store; empty if that would take too long or the record is damaged, so that it must be
      * loaded asynchronously. The key is in no memtable, so a running flush cannot change it.

@@ -3,6 +3,7 @@ package io.quorate.core.redis;
 import io.quorate.api.Bytes;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A RESP reply. Its encoding depends on the protocol version. */
 public sealed interface Reply {
@@ -72,6 +73,33 @@ public sealed interface Reply {
         }
     }
 
+    /** An array of arrays of two elements, such as members with their scores; a flat array in RESP2. */
+    record Tuples(List<Map.Entry<Reply, Reply>> items) implements Reply {
+        public Tuples {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** A map, such as the entries of several streams; an array of arrays of two elements in RESP2. */
+    record Groups(List<Map.Entry<Reply, Reply>> items) implements Reply {
+        public Groups {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** Returns each pair as an array of two elements. */
+    static List<Reply> nested(List<Map.Entry<Reply, Reply>> pairs) {
+        return pairs.stream()
+                .<Reply>map(pair -> new Array(List.of(pair.getKey(), pair.getValue())))
+                .toList();
+    }
+
+    static List<Reply> flattened(List<Map.Entry<Reply, Reply>> pairs) {
+        return pairs.stream()
+                .flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()))
+                .toList();
+    }
+
     static Reply bulk(String text) {
         return new Bulk(Bytes.utf8(text));
     }
@@ -94,11 +122,18 @@ public sealed interface Reply {
                     case Array(List<Reply> items) -> size(items);
                     case Members(List<Reply> items) -> size(items);
                     case Push(List<Reply> items) -> size(items);
-                    case Pairs(var items) ->
-                        items.stream()
-                                .mapToLong(pair -> size(pair.getKey()) + size(pair.getValue()))
-                                .sum();
+                    case Pairs(var items) -> sizeOfPairs(items);
+                    case Tuples(var items) -> sizeOfPairs(items);
+                    case Groups(var items) -> sizeOfPairs(items);
                 };
+    }
+
+    private static long sizeOfPairs(List<Map.Entry<Reply, Reply>> pairs) {
+        long sum = 0;
+        for (Map.Entry<Reply, Reply> pair : pairs) {
+            sum += size(pair.getKey()) + size(pair.getValue());
+        }
+        return sum;
     }
 
     static long size(List<Reply> replies) {

@@ -21,6 +21,7 @@ import java.util.List;
  * change = PUT key body | DELETE key | EXPIRE space:u8 key | RECORD_OUTCOME id:bytes body | RENEW_SESSION id:bytes body
  *        | CHECKSUM comparison | BARRIER | TIME | CLEAR | CLEAR_RANGES count bound:bytes...
  *        | PUBLISH channel:bytes message:bytes isShard:flag (partition index)?
+ *        | PUT_PAGE key body | DELETE_PAGE key
  * </pre>
  *
  * <p>A body is a {@linkplain RecordCodecV1 record} without its version and revision, and with its modification time
@@ -42,6 +43,8 @@ public final class EntryCodecV1 {
     private static final int CLOCK_OFFSET = 10;
     private static final int PUBLISH = 11;
     private static final int CLEAR_RANGES = 12;
+    private static final int PUT_PAGE = 13;
+    private static final int DELETE_PAGE = 14;
 
     /** Two for each Redis database. */
     private static final int MAX_BOUNDS = 512;
@@ -69,6 +72,8 @@ public final class EntryCodecV1 {
             bytes += switch (change) {
                 case Change.Put put -> put.key().length() + upperBoundBytes(put.record());
                 case Change.Delete delete -> delete.key().length();
+                case Change.PutPage put -> put.key().length() + upperBoundBytes(put.record());
+                case Change.DeletePage delete -> delete.key().length();
                 case Change.Expire expire -> expire.key().length();
                 case Change.RecordOutcome recorded -> recorded.id().length() + upperBoundBytes(recorded.record());
                 case Change.RenewSession renew -> renew.id().length() + upperBoundBytes(renew.record());
@@ -145,11 +150,11 @@ public final class EntryCodecV1 {
 
     private static void writeChange(ByteWriter writer, Entry entry, Change change) {
         switch (change) {
-            case Change.Put put -> {
-                writer.u8(PUT);
-                KeyCodecV1.write(writer, put.key());
-                requireRevision(entry, put.record());
-                RecordCodecV1.writeBody(writer, put.record(), entry.logTimeMillis());
+            case Change.Put put -> writePut(writer, PUT, entry, put.key(), put.record());
+            case Change.PutPage put -> writePut(writer, PUT_PAGE, entry, put.key(), put.record());
+            case Change.DeletePage delete -> {
+                writer.u8(DELETE_PAGE);
+                KeyCodecV1.write(writer, delete.key());
             }
             case Change.Delete delete -> {
                 writer.u8(DELETE);
@@ -180,6 +185,13 @@ public final class EntryCodecV1 {
                 writer.varint(checksum.comparison());
             }
         }
+    }
+
+    private static void writePut(ByteWriter writer, int kind, Entry entry, Bytes key, Record record) {
+        writer.u8(kind);
+        KeyCodecV1.write(writer, key);
+        requireRevision(entry, record);
+        RecordCodecV1.writeBody(writer, record, entry.logTimeMillis());
     }
 
     private static void writeClear(ByteWriter writer, KeyRanges keys) {
@@ -223,6 +235,9 @@ public final class EntryCodecV1 {
             case PUT ->
                 new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case DELETE -> new Change.Delete(KeyCodecV1.read(reader));
+            case PUT_PAGE ->
+                new Change.PutPage(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+            case DELETE_PAGE -> new Change.DeletePage(KeyCodecV1.read(reader));
             case EXPIRE -> new Change.Expire(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader));
             case RECORD_OUTCOME ->
                 new Change.RecordOutcome(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));

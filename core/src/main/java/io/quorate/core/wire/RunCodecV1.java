@@ -244,12 +244,21 @@ public final class RunCodecV1 {
             case Reply.Array(var items) -> typed(writer, '*').list(items, MAX, RunCodecV1::writeReply);
             case Reply.Members(var items) -> typed(writer, '~').list(items, MAX, RunCodecV1::writeReply);
             case Reply.Push(var items) -> typed(writer, '>').list(items, MAX, RunCodecV1::writeReply);
-            case Reply.Pairs(var items) ->
-                typed(writer, '%').list(items, MAX, (_, pair) -> {
-                    writeReply(writer, pair.getKey());
-                    writeReply(writer, pair.getValue());
-                });
+            case Reply.Pairs(var items) -> writePairs(typed(writer, '%'), items);
+            case Reply.Tuples(var items) -> writePairs(typed(writer, 't'), items);
+            case Reply.Groups(var items) -> writePairs(typed(writer, 'g'), items);
         }
+    }
+
+    private static void writePairs(ByteWriter writer, List<Map.Entry<Reply, Reply>> pairs) {
+        writer.list(pairs, MAX, (_, pair) -> {
+            writeReply(writer, pair.getKey());
+            writeReply(writer, pair.getValue());
+        });
+    }
+
+    private static List<Map.Entry<Reply, Reply>> readPairs(ByteReader reader, int depth) {
+        return reader.list(MAX, 2, _ -> Map.entry(readReply(reader, depth), readReply(reader, depth)));
     }
 
     private static ByteWriter typed(ByteWriter writer, char type) {
@@ -280,9 +289,9 @@ public final class RunCodecV1 {
             case '*' -> new Reply.Array(readReplies(reader, depth + 1));
             case '~' -> new Reply.Members(readReplies(reader, depth + 1));
             case '>' -> new Reply.Push(readReplies(reader, depth + 1));
-            case '%' ->
-                new Reply.Pairs(reader.list(
-                        MAX, 2, _ -> Map.entry(readReply(reader, depth + 1), readReply(reader, depth + 1))));
+            case '%' -> new Reply.Pairs(readPairs(reader, depth + 1));
+            case 't' -> new Reply.Tuples(readPairs(reader, depth + 1));
+            case 'g' -> new Reply.Groups(readPairs(reader, depth + 1));
             default -> throw reader.unknown("reply type", type);
         };
     }

@@ -3,6 +3,7 @@ package io.quorate.core.wire;
 import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.collection.CollectionType;
 
 /**
  * Encodes a value: {@code head:u8 [contentType:text] content:bytes}. Bit 0 of the head is the value's form. Bits 1 to 4
@@ -14,6 +15,9 @@ final class ValueCodecV1 {
     private static final int JSON = 0;
     private static final int RAW = 1;
     private static final int LITERAL = 0;
+
+    /** From feature level 4, this code and the next ones are the {@link CollectionType}s. */
+    private static final int FIRST_COLLECTION = 8;
 
     private ValueCodecV1() {}
 
@@ -57,7 +61,10 @@ final class ValueCodecV1 {
             case "text/plain; charset=utf-8" -> 5;
             case "text/plain;charset=utf-8" -> 6;
             case "text/html" -> 7;
-            default -> LITERAL;
+            default ->
+                CollectionType.ofContentType(contentType)
+                        .map(type -> FIRST_COLLECTION + CollectionType.ALL.indexOf(type))
+                        .orElse(LITERAL);
         };
     }
 
@@ -71,7 +78,12 @@ final class ValueCodecV1 {
             case 5 -> "text/plain; charset=utf-8";
             case 6 -> "text/plain;charset=utf-8";
             case 7 -> "text/html";
-            default -> throw reader.unknown("content type", code);
+            default -> {
+                if (code >= FIRST_COLLECTION + CollectionType.ALL.size()) {
+                    throw reader.unknown("content type", code);
+                }
+                yield CollectionType.ALL.get(code - FIRST_COLLECTION).contentType();
+            }
         };
     }
 }

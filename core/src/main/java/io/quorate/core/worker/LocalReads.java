@@ -10,6 +10,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
@@ -155,7 +156,8 @@ final class LocalReads {
                 ? replica.clock().offset()
                 : replica.table().clockOffset();
         return found.filter(record -> !record.expiredAt(view.logTimeMillis()))
-                .<ReadOutcome>map(record -> new ReadOutcome.Found(offset.toWallTime(record), served))
+                .<ReadOutcome>map(
+                        record -> new ReadOutcome.Found(offset.toWallTime(StoredCollection.summarize(record)), served))
                 .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 

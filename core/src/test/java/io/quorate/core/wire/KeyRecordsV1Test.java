@@ -55,7 +55,7 @@ class KeyRecordsV1Test {
     void anUnknownSpaceIsMalformed() {
         byte[] chunk = chunks(List.of(pair("key", 10)), 1_000).getFirst().toArray();
         assertThat(chunk[FIRST_SPACE_AT]).isEqualTo((byte) Space.KEYS.code());
-        chunk[FIRST_SPACE_AT] = 3;
+        chunk[FIRST_SPACE_AT] = 4;
         Iterator<KeyRecord> pairs = KeyRecordsV1.read(Bytes.wrap(chunk));
         assertThatThrownBy(pairs::next).isInstanceOf(MalformedException.class);
     }

@@ -5,10 +5,12 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -25,11 +27,13 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.SlotRecord;
 import io.quorate.core.redis.Unit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The formats of Redis commands at the leader. */
 final class RedisSamples {
@@ -53,6 +57,10 @@ final class RedisSamples {
             new Reply.Push(List.of(Reply.NULL)),
             new Reply.Pairs(List.of(Map.entry(Reply.OK, Reply.ONE))));
 
+    private static final List<Reply> PAIRS = List.of(
+            new Reply.Tuples(List.of(Map.entry(Reply.ZERO, Reply.ONE))),
+            new Reply.Groups(List.of(Map.entry(Reply.ONE, Reply.ZERO))));
+
     private RedisSamples() {}
 
     static List<Format<?>> formats() {
@@ -66,18 +74,26 @@ final class RedisSamples {
                         MessageCodecV1::decode),
                 new Format<>(
                         "redis-log-record",
-                        Map.of("publish", published(KEY, true)),
-                        values -> published(values.key(), values.anyBoolean()),
+                        new TreeMap<>(Map.of("publish", published(KEY, true), "collection", collection(KEY))),
+                        values -> values.anyBoolean()
+                                ? published(values.key(), values.anyBoolean())
+                                : collection(values.key()),
                         LogRecordCodecV1::encode,
                         LogRecordCodecV1::decode),
                 new Format<>(
                         "slot-record",
-                        Map.of("all-types", new SlotRecord(900, true, false, REPLIES)),
+                        new TreeMap<>(Map.of(
+                                "all-types",
+                                new SlotRecord(900, true, false, REPLIES),
+                                "pairs",
+                                new SlotRecord(900, true, false, PAIRS))),
                         values -> new SlotRecord(
                                 values.below(1 << 30),
                                 values.anyBoolean(),
                                 values.anyBoolean(),
-                                REPLIES.subList(values.below(REPLIES.size()), REPLIES.size())),
+                                values.anyBoolean()
+                                        ? PAIRS
+                                        : REPLIES.subList(values.below(REPLIES.size()), REPLIES.size())),
                         RunCodecV1::encode,
                         RunCodecV1::decodeSlot),
                 new Format<>(
@@ -95,6 +111,20 @@ final class RedisSamples {
                 new Change.Publish(new Publication(Bytes.EMPTY, Bytes.EMPTY, false, Optional.empty())),
                 new Change.RenewSession(
                         IdempotencyIds.ofSlot(-2, 3, 4), new Record(slot, new Revision(2, 9), 1_000, 601_000, "")));
+        return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
+    }
+
+    private static LogRecord collection(Bytes content) {
+        Revision revision = new Revision(2, 9);
+        Bytes id = PageKeys.id(Bytes.utf8("{redis:1}"), revision, 0);
+        List<Change> changes = new ArrayList<>();
+        for (CollectionType type : CollectionType.ALL) {
+            Value root = Value.raw(content, type.contentType());
+            changes.add(new Change.Put(Bytes.utf8(type.label()), new Record(root, revision, 1_000, Record.NEVER, "")));
+        }
+        changes.add(new Change.PutPage(
+                PageKeys.page(id, 300), new Record(Value.raw(content, ""), revision, 1_000, Record.NEVER, "")));
+        changes.add(new Change.DeletePage(id));
         return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
     }
 

@@ -67,6 +67,7 @@ final class LogReplay {
                             .filter(place -> place.space() == Space.KEYS)
                             .forEach(place -> set(entry, place, Optional.empty()));
                 }
+                case Change.PutPage _, Change.DeletePage _ -> throw new AssertionError("no collections are replayed");
                 case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
             }
         }

@@ -98,9 +98,14 @@ final class ScenarioDisk {
         Map<ScenarioKey, Record> records =
                 continues && meta.present() && current != null ? current.records() : new TreeMap<>();
         if (!cleared.isEmpty()) {
-            records.keySet().removeIf(place -> place.space() == Space.KEYS && cleared.contains(place.key()));
+            records.keySet().removeIf(place -> place.space().isClientData() && cleared.contains(place.key()));
         }
         for (StoredChange change : changes) {
+            if (change.dropsCollection()) {
+                records.keySet()
+                        .removeIf(place ->
+                                place.space() == Space.PAGES && place.key().startsWith(change.key()));
+            }
             change.record()
                     .ifPresentOrElse(record -> records.put(place(change), record), () -> records.remove(place(change)));
         }
@@ -155,10 +160,8 @@ final class ScenarioDisk {
     Expiries expired(int partition, long logTimeMillis, int limit) {
         return Expiries.among(
                 content(partition).entrySet().stream()
-                        .map(each -> new Expiries.Due(
-                                each.getKey().space(),
-                                each.getKey().key(),
-                                each.getValue().expiresMillis())),
+                        .map(each -> Expiries.Due.of(
+                                each.getKey().space(), each.getKey().key(), each.getValue())),
                 logTimeMillis,
                 limit);
     }

@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandFamily;
-import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.CommandTable;
 import io.quorate.server.redis.command.Preparation;
@@ -43,7 +43,8 @@ final class CommandDispatcher {
             "NOSCRIPT",
             "TRYAGAIN",
             "UNKNOWN",
-            "WRONGPASS");
+            "WRONGPASS",
+            "WRONGTYPE");
 
     private static final Set<String> ALLOWED_BEFORE_AUTH = Set.of("AUTH", "HELLO", "QUIT", "RESET");
 

@@ -20,6 +20,7 @@ public record SpaceKey(Space space, Bytes key) implements Comparable<SpaceKey> {
     public String toString() {
         return switch (space) {
             case KEYS -> "key " + key;
+            case PAGES -> "collection page " + key;
             case IDEMPOTENCY -> "idempotency key " + key;
         };
     }

@@ -27,6 +27,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
@@ -99,6 +100,7 @@ final class FakeKeyspace implements WorkerService {
     int acks = 2;
     int partitions = PARTITIONS;
     private final Partitioning partitioning = new Partitioning(PARTITIONS);
+    private final Map<Bytes, Bytes> collectionPages = new TreeMap<>();
     private long index = 40;
 
     int partition(String key) {
@@ -262,13 +264,14 @@ final class FakeKeyspace implements WorkerService {
                     request.maxValueBytes(),
                     current,
                     RedisEnvironment.NONE);
-            Keyspace keyspace = new Keyspace(context, this::current, this::page);
+            Keyspace keyspace = new Keyspace(context, new Stored());
             replies.add(new Interpreter(keyspace, scope).run(unit));
             if (!keyspace.budget().isExceeded()) {
                 index += keyspace.cleared().isEmpty() ? 0 : 1;
                 records.keySet()
                         .removeIf(
                                 key -> keyspace.cleared().contains(key) && partitioning.of(key) == request.partition());
+                keyspace.collectionPages().forEachChange(collectionPages::put);
                 for (Keyspace.Cell cell : keyspace.cells()) {
                     if (cell.isChanged()) {
                         index++;
@@ -283,12 +286,32 @@ final class FakeKeyspace implements WorkerService {
         return new RunOutcome.Done(replies, index > before ? acks : 0, publishedIndex, false);
     }
 
-    private Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
-        List<Bytes> keys = records.tailMap(from).keySet().stream()
-                .filter(key -> key.startsWith(prefix) && current(key).isPresent())
-                .toList();
-        return new Keyspace.Page(
-                keys.stream().limit(limit).toList(), keys.stream().skip(limit).findFirst());
+    /** Never drops pages. */
+    private final class Stored implements Keyspace.Partition {
+        @Override
+        public Optional<Record> unexpired(Bytes storedKey) {
+            return current(storedKey);
+        }
+
+        @Override
+        public Optional<Bytes> collectionPage(Bytes pageKey) {
+            return Optional.ofNullable(collectionPages.get(pageKey));
+        }
+
+        @Override
+        public Bytes newCollectionId(Bytes databasePrefix) {
+            return PageKeys.id(databasePrefix, new Revision(1, ++index), 0);
+        }
+
+        @Override
+        public Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
+            List<Bytes> keys = records.tailMap(from).keySet().stream()
+                    .filter(key -> key.startsWith(prefix) && current(key).isPresent())
+                    .toList();
+            return new Keyspace.Page(
+                    keys.stream().limit(limit).toList(),
+                    keys.stream().skip(limit).findFirst());
+        }
     }
 
     @Override

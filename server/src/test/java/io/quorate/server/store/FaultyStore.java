@@ -76,6 +76,11 @@ final class FaultyStore implements KeyValueStore {
     }
 
     @Override
+    public boolean hasPages(int partition) {
+        return store.hasPages(partition);
+    }
+
+    @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
         check(Call.READ);
         return store.recordsFrom(partition, from, limit);

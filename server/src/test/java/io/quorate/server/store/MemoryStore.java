@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
@@ -66,10 +67,14 @@ final class MemoryStore implements KeyValueStore {
         }
         NavigableMap<SpaceKey, Record> records =
                 current == null || GenerationRule.replaces(current.meta(), meta) ? new TreeMap<>() : current.records();
-        records.keySet().removeIf(at -> at.space() == Space.KEYS && cleared.contains(at.key()));
+        records.keySet().removeIf(at -> at.space().isClientData() && cleared.contains(at.key()));
         changes.forEach(change -> {
             SpaceKey at = new SpaceKey(change.space(), change.key());
             records.remove(at);
+            if (change.dropsCollection()) {
+                records.subMap(at, new SpaceKey(Space.PAGES, PageKeys.end(change.key())))
+                        .clear();
+            }
             change.record().ifPresent(record -> records.put(at, record));
         });
         live.put(meta.partition(), new Replica(meta, records));
@@ -89,6 +94,11 @@ final class MemoryStore implements KeyValueStore {
     @Override
     public synchronized Optional<Record> read(int partition, Space space, Bytes key) {
         return Optional.ofNullable(records(partition).get(new SpaceKey(space, key)));
+    }
+
+    @Override
+    public synchronized boolean hasPages(int partition) {
+        return records(partition).keySet().stream().anyMatch(at -> at.space() == Space.PAGES);
     }
 
     @Override

@@ -155,10 +155,7 @@ public final class StoreSamples {
     static Expiries expiries(Map<SpaceKey, Record> records, long logTimeMillis, int limit) {
         return Expiries.among(
                 records.entrySet().stream()
-                        .map(each -> new Due(
-                                each.getKey().space(),
-                                each.getKey().key(),
-                                each.getValue().expiresMillis())),
+                        .map(each -> Due.of(each.getKey().space(), each.getKey().key(), each.getValue())),
                 logTimeMillis,
                 limit);
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,7 @@ public final class CommittedLog {
     private final Set<Bytes> reexecutedKeys = new TreeSet<>();
     private final TreeMap<Long, KeyRanges> cleared = new TreeMap<>();
     private final Set<StateKey> redisRecords = new TreeSet<>();
+    private final Set<StateKey> pages = new TreeSet<>();
 
     public CommittedLog(int partition) {
         this.partition = partition;
@@ -69,6 +71,12 @@ public final class CommittedLog {
         switch (change) {
             case Change.Put put -> record(index, new StateKey(Space.KEYS, put.key()), Optional.of(put.record()));
             case Change.Delete delete -> record(index, new StateKey(Space.KEYS, delete.key()), Optional.empty());
+            case Change.PutPage put -> {
+                StateKey page = new StateKey(Space.PAGES, put.key());
+                pages.add(page);
+                record(index, page, Optional.of(put.record()));
+            }
+            case Change.DeletePage delete -> removePages(index, key -> key.startsWith(delete.key()));
             case Change.Expire expire -> {
                 StateKey stateKey = new StateKey(expire.space(), expire.key());
                 checkExpired(index, stateKey);
@@ -106,9 +114,19 @@ public final class CommittedLog {
                 keys.stream()
                         .filter(stateKey -> clear.keys().contains(stateKey.key()))
                         .forEach(stateKey -> record(index, stateKey, Optional.empty()));
+                removePages(index, clear.keys()::contains);
                 cleared.put(index, clear.keys());
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
+        }
+    }
+
+    private void removePages(long index, Predicate<Bytes> isRemoved) {
+        for (StateKey page : List.copyOf(pages)) {
+            if (isRemoved.test(page.key())) {
+                pages.remove(page);
+                record(index, page, Optional.empty());
+            }
         }
     }
 

@@ -56,7 +56,11 @@ final class ExpectedEffects {
             case Change.Delete delete -> delete.key().equals(command.key()) && command instanceof Command.Delete;
             case Change.Clear _ ->
                 command instanceof Command.Clear && entry.changes().size() == 1;
-            case Change.Expire _, Change.RecordOutcome _, Change.RenewSession _ -> false;
+            case Change.PutPage _,
+                    Change.DeletePage _,
+                    Change.Expire _,
+                    Change.RecordOutcome _,
+                    Change.RenewSession _ -> false;
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> false;
         });
     }

@@ -39,6 +39,11 @@ final class SimulatedRedis implements RedisEnvironment {
     }
 
     @Override
+    public boolean storesPages(int partition) {
+        return disk.get().hasPages(partition);
+    }
+
+    @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {
         return isSlow.getAsBoolean() || !disk.get().isReadable(partition, space, key)
                 ? Optional.empty()

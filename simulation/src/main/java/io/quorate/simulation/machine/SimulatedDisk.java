@@ -7,6 +7,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.ReplicaMeta;
@@ -170,10 +171,14 @@ public final class SimulatedDisk {
             unreadable.remove(meta.partition());
         }
         if (!cleared.isEmpty()) {
-            records.keySet().removeIf(key -> key.space() == Space.KEYS && cleared.contains(key.key()));
+            records.keySet().removeIf(key -> key.space().isClientData() && cleared.contains(key.key()));
         }
         SortedMap<StateKey, Record> changed = records;
         for (StoredChange change : changes) {
+            if (change.dropsCollection()) {
+                changed.subMap(keyOf(change), new StateKey(Space.PAGES, PageKeys.end(change.key())))
+                        .clear();
+            }
             change.record()
                     .ifPresentOrElse(record -> changed.put(keyOf(change), record), () -> changed.remove(keyOf(change)));
         }
@@ -199,6 +204,12 @@ public final class SimulatedDisk {
         return Optional.ofNullable(records(partition).get(new StateKey(space, key)));
     }
 
+    public boolean hasPages(int partition) {
+        return !records(partition)
+                .tailMap(new StateKey(Space.PAGES, Bytes.EMPTY))
+                .isEmpty();
+    }
+
     /** Returns the records of client keys from {@code from} on, in ascending order. */
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
         return records(partition).tailMap(new StateKey(Space.KEYS, from)).entrySet().stream()
@@ -212,10 +223,8 @@ public final class SimulatedDisk {
     public Expiries expired(int partition, long logTimeMillis, int limit) {
         return Expiries.among(
                 content(partition).entrySet().stream()
-                        .map(each -> new Expiries.Due(
-                                each.getKey().space(),
-                                each.getKey().key(),
-                                each.getValue().expiresMillis())),
+                        .map(each -> Expiries.Due.of(
+                                each.getKey().space(), each.getKey().key(), each.getValue())),
                 logTimeMillis,
                 limit);
     }

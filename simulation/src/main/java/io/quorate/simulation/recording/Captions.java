@@ -38,6 +38,8 @@ public final class Captions {
                     case Change.Expire _,
                             Change.RecordOutcome _,
                             Change.RenewSession _,
+                            Change.PutPage _,
+                            Change.DeletePage _,
                             Change.Time _,
                             Change.Publish _,
                             Change.Checksum _ -> "";

@@ -1,17 +1,20 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.BITMAP;
+import static io.quorate.core.redis.CommandFamily.BITMAP;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
@@ -146,9 +149,10 @@ final class BitmapCommands {
         if (name.equals("NOT") && arguments.count() != 4) {
             throw new CommandException("ERR BITOP NOT must be called with a single source key.");
         }
-        List<Bytes> sources = arguments.from(3).stream()
-                .map(key -> Values.bytes(keyspace, key))
-                .toList();
+        List<Bytes> sources = new ArrayList<>();
+        for (Bytes key : arguments.from(3)) {
+            sources.add(Values.bytes(keyspace, key));
+        }
         int length = sources.stream().mapToInt(Bytes::length).max().orElseThrow();
         // The keyspace counts a key once, however often it is named.
         if (sources.stream().mapToLong(Bytes::length).sum() > Budget.MAX_READ_BYTES) {

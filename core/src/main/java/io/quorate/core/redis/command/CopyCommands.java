@@ -1,16 +1,19 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.KEY;
+import static io.quorate.core.redis.CommandFamily.KEY;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 
@@ -36,7 +39,7 @@ final class CopyCommands {
             throw new CommandException("ERR no such key");
         }
         if (!source.equals(destination)) {
-            replace(keyspace, source, destination);
+            replace(keyspace, source, destination, true);
             keyspace.delete(source);
             keyspace.announce(KeyspaceEvents.GENERIC, "rename_from", source);
             keyspace.announce(KeyspaceEvents.GENERIC, "rename_to", destination);
@@ -78,18 +81,16 @@ final class CopyCommands {
         if (!keyspace.exists(source) || (!replaces && keyspace.exists(destination))) {
             return Reply.ZERO;
         }
-        replace(keyspace, source, destination);
+        replace(keyspace, source, destination, false);
         keyspace.announce(KeyspaceEvents.GENERIC, "copy_to", destination);
         return Reply.ONE;
     }
 
     /** The destination is deleted first, because Redis announces it as a new key even if it existed. */
-    private static void replace(Keyspace keyspace, Bytes source, Bytes destination) {
+    private static void replace(Keyspace keyspace, Bytes source, Bytes destination, boolean isMoved) {
+        Value value = keyspace.valueFor(source, destination, isMoved);
         long expires = keyspace.expiresMillis(source);
         keyspace.delete(destination);
-        keyspace.put(
-                destination,
-                keyspace.value(source).orElseThrow(),
-                expires == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expires));
+        keyspace.put(destination, value, expires == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expires));
     }
 }

@@ -1,15 +1,17 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.EXPIRY;
+import static io.quorate.core.redis.CommandFamily.EXPIRY;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +95,7 @@ final class ExpiryCommands {
 
     /** Sets the expiry of an existing key, or deletes the key if that time has passed. */
     static void expire(Keyspace keyspace, Bytes key, Lifetime lifetime) {
-        keyspace.put(key, keyspace.value(key).orElseThrow(), lifetime);
+        keyspace.put(key, keyspace.stored(key).orElseThrow(), lifetime);
         keyspace.announce(KeyspaceEvents.GENERIC, keyspace.exists(key) ? "expire" : "del", key);
     }
 
@@ -124,7 +126,7 @@ final class ExpiryCommands {
     static boolean persist(Keyspace keyspace, Bytes key) {
         boolean expires = keyspace.exists(key) && keyspace.expiresMillis(key) != Record.NEVER;
         if (expires) {
-            keyspace.put(key, keyspace.value(key).orElseThrow(), Lifetime.FOREVER);
+            keyspace.put(key, keyspace.stored(key).orElseThrow(), Lifetime.FOREVER);
             keyspace.announce(KeyspaceEvents.GENERIC, "persist", key);
         }
         return expires;

@@ -3,12 +3,16 @@ package io.quorate.core.redis.command;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
@@ -62,7 +66,7 @@ public final class Interpreter {
         Reply reply = unit.isTransaction()
                 ? transaction(unit)
                 : unit.equals(FLUSH) ? flush() : direct(unit.commands().getFirst());
-        if (Reply.size(reply) > Budget.MAX_READ_BYTES + (long) Budget.MAX_KEYS * Reply.HEADER_BYTES) {
+        if (Reply.size(reply) > Budget.MAX_READ_BYTES + 2L * Budget.MAX_ELEMENTS * Reply.HEADER_BYTES) {
             keyspace.budget().exceed("the reply has more than " + Budget.MAX_READ_BYTES + " bytes");
         }
         return keyspace.budget().isExceeded() ? keyspace.budget().failure() : reply;
@@ -132,6 +136,9 @@ public final class Interpreter {
                     new ScriptHost(spec.mayWrite()));
         } catch (CommandException rejected) {
             return rejected.reply();
+        } catch (PageUnavailable unavailable) {
+            // The result is discarded. A script goes on, so that its other misses are found in the same round.
+            return Reply.NULL;
         }
     }
 

@@ -1,13 +1,17 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.KEY;
+import static io.quorate.core.redis.CommandFamily.KEY;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +41,10 @@ final class KeyCommands {
     }
 
     private static Reply type(Arguments arguments, Keyspace keyspace) {
-        return new Reply.Simple(keyspace.exists(arguments.at(1)) ? "string" : "none");
+        return new Reply.Simple(keyspace.stored(arguments.at(1))
+                .map(value ->
+                        CollectionType.of(value).map(CollectionType::label).orElse("string"))
+                .orElse("none"));
     }
 
     private static Reply delete(Arguments arguments, Keyspace keyspace) {

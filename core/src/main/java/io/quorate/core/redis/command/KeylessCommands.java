@@ -3,8 +3,11 @@ package io.quorate.core.redis.command;
 import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 

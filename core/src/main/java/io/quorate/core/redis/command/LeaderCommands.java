@@ -2,8 +2,15 @@ package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.collection.HashCommands;
+import io.quorate.core.redis.collection.ListCommands;
+import io.quorate.core.redis.collection.SetCommands;
+import io.quorate.core.redis.collection.SortedSetCommands;
+import io.quorate.core.redis.stream.StreamCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +26,14 @@ public final class LeaderCommands {
     static {
         Stream.of(
                         StringCommands.all(),
-                        SetCommands.all(),
+                        AssignmentCommands.all(),
                         NumberCommands.all(),
                         BitmapCommands.all(),
+                        HashCommands.all(),
+                        ListCommands.all(),
+                        SetCommands.all(),
+                        SortedSetCommands.all(),
+                        StreamCommands.all(),
                         KeyCommands.all(),
                         CopyCommands.all(),
                         ObjectCommands.all(),

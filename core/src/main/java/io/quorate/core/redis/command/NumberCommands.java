@@ -1,14 +1,16 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.NUMBER;
+import static io.quorate.core.redis.CommandFamily.NUMBER;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

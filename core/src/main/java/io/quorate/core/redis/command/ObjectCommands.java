@@ -1,13 +1,15 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.KEY;
+import static io.quorate.core.redis.CommandFamily.KEY;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 
@@ -38,7 +40,7 @@ final class ObjectCommands {
         if (arguments.count() != 3) {
             throw Errors.arity("object|encoding");
         }
-        return keyspace.value(arguments.at(2))
+        return keyspace.stored(arguments.at(2))
                 .map(value -> Reply.bulk(encoding(value.bytes())))
                 .orElse(Reply.NULL);
     }
@@ -66,7 +68,7 @@ final class ObjectCommands {
         }
         long keyBytes =
                 Databases.stored(keyspace.context().database(), arguments.at(2)).length();
-        return keyspace.value(arguments.at(2))
+        return keyspace.stored(arguments.at(2))
                 .<Reply>map(value -> new Reply.Int(
                         RECORD_OVERHEAD_BYTES + keyBytes + value.bytes().length()))
                 .orElse(Reply.NULL);

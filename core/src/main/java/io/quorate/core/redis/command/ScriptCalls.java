@@ -2,7 +2,10 @@ package io.quorate.core.redis.command;
 
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.LeaderCommand;
 import java.util.List;
 
 /** EVALSHA and EVALSHA_RO. A gateway turns EVAL into them, and the {@link Interpreter} runs the script. */
@@ -20,7 +23,8 @@ public final class ScriptCalls {
         LeaderCommand notCached = (_, _) -> Errors.NO_SCRIPT;
         return CommandFamily.SCRIPT
                 .keyless(name, -3, summary, notCached)
-                .withFlags(access, CommandSpec.NO_SCRIPT, CommandSpec.MOVABLE_KEYS);
+                .withFlags(access, CommandSpec.NO_SCRIPT)
+                .withCountedKeys(2);
     }
 
     /** Validates and returns the number of keys. */

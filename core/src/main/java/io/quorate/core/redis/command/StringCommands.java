@@ -1,12 +1,14 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.STRING;
+import static io.quorate.core.redis.CommandFamily.STRING;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -37,15 +39,18 @@ final class StringCommands {
 
     private static Reply getAll(Arguments arguments, Keyspace keyspace) {
         return new Reply.Array(arguments.from(1).stream()
-                .map(key -> Values.reply(keyspace, key))
+                .map(key -> keyspace.stored(key)
+                        .filter(value -> !Keyspace.isCollection(value))
+                        .<Reply>map(value -> new Reply.Bulk(value.bytes()))
+                        .orElse(Reply.NULL))
                 .toList());
     }
 
-    private static Reply length(Arguments arguments, Keyspace keyspace) {
+    private static Reply length(Arguments arguments, Keyspace keyspace) throws CommandException {
         return new Reply.Int(Values.bytes(keyspace, arguments.at(1)).length());
     }
 
-    private static Reply getDel(Arguments arguments, Keyspace keyspace) {
+    private static Reply getDel(Arguments arguments, Keyspace keyspace) throws CommandException {
         Reply before = Values.reply(keyspace, arguments.at(1));
         KeyCommands.delete(keyspace, arguments.at(1));
         return before;

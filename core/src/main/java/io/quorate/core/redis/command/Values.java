@@ -37,12 +37,12 @@ public final class Values {
     }
 
     /** Returns the bytes of a key's value; empty if the key does not exist. */
-    static Bytes bytes(Keyspace keyspace, Bytes key) {
+    static Bytes bytes(Keyspace keyspace, Bytes key) throws CommandException {
         return keyspace.value(key).map(Value::bytes).orElse(Bytes.EMPTY);
     }
 
     /** Replaces the bytes of a value, preserving its TTL, form and content type. */
-    static void update(Keyspace keyspace, Bytes key, Bytes bytes) {
+    static void update(Keyspace keyspace, Bytes key, Bytes bytes) throws CommandException {
         Value updated = keyspace.value(key)
                 .map(value -> new Value(bytes, value.contentType(), value.form()))
                 .orElseGet(() -> Value.raw(bytes, Value.OCTET_STREAM));
@@ -50,13 +50,13 @@ public final class Values {
     }
 
     /** Replaces the bytes of a value, and announces the event. */
-    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) {
+    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) throws CommandException {
         update(keyspace, key, bytes);
         keyspace.announce(KeyspaceEvents.STRING, event, key);
     }
 
     /** Returns a key's value as a bulk reply, or null if the key does not exist. */
-    static Reply reply(Keyspace keyspace, Bytes key) {
+    static Reply reply(Keyspace keyspace, Bytes key) throws CommandException {
         return keyspace.value(key)
                 .<Reply>map(found -> new Reply.Bulk(found.bytes()))
                 .orElse(Reply.NULL);

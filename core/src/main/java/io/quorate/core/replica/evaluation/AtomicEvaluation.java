@@ -6,6 +6,7 @@ import io.quorate.api.ItemResult;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +45,9 @@ public sealed interface AtomicEvaluation {
                     after.put(key, Optional.empty());
                     items.add(new ItemResult(current.isPresent(), Optional.empty()));
                 }
-                case Evaluation.Verdict.Read _ -> items.add(ItemResult.of(current.map(evaluation::toWallTime)));
+                case Evaluation.Verdict.Read _ ->
+                    items.add(ItemResult.of(
+                            current.map(StoredCollection::summarize).map(evaluation::toWallTime)));
                 case Evaluation.Verdict.Reject(Outcome outcome) -> {
                     return new Rejected(numbered(outcome, items.size()));
                 }

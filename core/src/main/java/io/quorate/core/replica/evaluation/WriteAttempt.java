@@ -36,6 +36,7 @@ public final class WriteAttempt {
         switch (space) {
             case KEYS -> keys.put(key, found);
             case IDEMPOTENCY -> idempotencyRecord = found;
+            case PAGES -> throw new IllegalArgumentException("only Redis commands read pages");
         }
     }
 
@@ -44,6 +45,7 @@ public final class WriteAttempt {
         return switch (space) {
             case KEYS -> keys.getOrDefault(key, Lookup.NotInMemory.NOT_IN_MEMORY);
             case IDEMPOTENCY -> idempotencyRecord;
+            case PAGES -> Lookup.NotInMemory.NOT_IN_MEMORY;
         };
     }
 }

@@ -3,10 +3,13 @@ package io.quorate.core.replica.lead;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -18,11 +21,17 @@ import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.EntrySizes;
 import io.quorate.core.replica.table.Lookup;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The log entry that the leader is building. The writes of one event loop iteration become one entry (group commit).
+ *
+ * <p>An entry changes a key at most once, because its position is the revision of that version (ADR 13). Collections are
+ * the exception: a Redis command's change replaces an earlier one in the open entry, unless a client may have learned that
+ * revision. So the pages of a busy queue are logged once for each entry, not for each command.
  */
 final class Batch {
     static final int MAX_CHANGES = 1_024;
@@ -36,6 +45,13 @@ final class Batch {
     private final UncommittedTail tail = new UncommittedTail();
     private List<Change> changes = new ArrayList<>();
     private int bytes;
+
+    /** The positions in the open entry of the changes to keys and pages that later ones may replace. */
+    private final Map<Bytes, Integer> replaceableKeys = new HashMap<>();
+
+    private final Map<Bytes, Integer> replaceablePages = new HashMap<>();
+    private boolean mayHavePages;
+    private long createdIds;
     private long logTimeMillis;
     private ClockOffset offset = ClockOffset.NONE;
     private long closedMillis;
@@ -58,7 +74,9 @@ final class Batch {
                 index++) {
             Entry entry = log.entryAt(index);
             entry.changes().forEach(change -> tail.add(entry.index(), change));
+            mayHavePages |= entry.changes().stream().anyMatch(Change.PutPage.class::isInstance);
         }
+        mayHavePages |= replica.table().hasAppliedPages() || context.redis.storesPages(replica.partition);
     }
 
     /** Returns the index of the open entry. */
@@ -86,6 +104,60 @@ final class Batch {
     /** Whether the open entry changes the key. */
     boolean changes(Space space, Bytes key) {
         return !changes.isEmpty() && tail.isChangedBy(index(), space, key);
+    }
+
+    /** Whether a collection's change to the key can go into the open entry. */
+    boolean canMerge(Bytes key) {
+        return !changes(Space.KEYS, key) || replaceableKeys.containsKey(key);
+    }
+
+    /** Keeps the versions in the open entry, because a client learns their revision. */
+    void revealRevisions() {
+        replaceableKeys.clear();
+    }
+
+    /** Whether a key may own pages. A write must then read the record that it replaces, so that it can drop them. */
+    boolean mayHavePages() {
+        return mayHavePages;
+    }
+
+    Bytes newCollectionId(Bytes databasePrefix) {
+        return PageKeys.id(databasePrefix, revision(), createdIds++);
+    }
+
+    /** Adds the change to a collection's key, for which {@link #canMerge} must hold. */
+    void merge(Bytes key, Change change) {
+        merge(replaceableKeys, key, change);
+    }
+
+    /** @param content empty to remove the page, or all pages if the key is an ID */
+    void mergePage(Bytes key, Bytes content) {
+        mayHavePages = true;
+        merge(
+                replaceablePages,
+                key,
+                content.isEmpty()
+                        ? new Change.DeletePage(key)
+                        : new Change.PutPage(
+                                key,
+                                new Record(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER, "")));
+    }
+
+    private void merge(Map<Bytes, Integer> positions, Bytes key, Change change) {
+        Integer position = positions.putIfAbsent(key, changes.size());
+        if (position == null) {
+            add(change);
+        } else {
+            tail.add(index(), change);
+            bytes += EntrySizes.of(change) - EntrySizes.of(changes.set(position, change));
+        }
+    }
+
+    /** Removes all pages of a collection; does nothing if the ID is empty. */
+    void dropPages(Bytes id) {
+        if (!id.isEmpty()) {
+            mergePage(id, Bytes.EMPTY);
+        }
     }
 
     List<Change> openChanges() {
@@ -169,13 +241,18 @@ final class Batch {
         Change.Expire expire = new Change.Expire(due.space(), due.key());
         makeRoomFor(expire);
         long logTime = logTimeMillis();
-        boolean isStillExpired = switch (lookup(due.space(), due.key())) {
+        Lookup current = lookup(due.space(), due.key());
+        boolean isStillExpired = switch (current) {
             case Lookup.Found(Record record) -> record.expiredAt(logTime);
             case Lookup.Absent _ -> false;
             case Lookup.NotInMemory _ -> logTime >= due.expiresMillis();
         };
         if (isStillExpired) {
             add(expire);
+            dropPages(
+                    current instanceof Lookup.Found(Record record)
+                            ? StoredCollection.idOf(record.value())
+                            : due.pagesId());
             expire.clientKey()
                     .ifPresent(key -> events.expired(key).forEach(message -> add(new Change.Publish(message))));
         }
@@ -214,6 +291,8 @@ final class Batch {
         closedMillis = logTimeMillis;
         closedOffset = offset;
         changes = new ArrayList<>();
+        replaceableKeys.clear();
+        replaceablePages.clear();
         bytes = 0;
     }
 }

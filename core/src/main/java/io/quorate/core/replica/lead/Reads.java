@@ -6,6 +6,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
@@ -127,8 +128,8 @@ final class Reads {
     private ReadOutcome outcome(Optional<Record> value, LogPosition applied) {
         var served = new ReadOutcome.Served(
                 context.self.worker(), "leader", Consistency.LINEARIZABLE, Positions.revision(applied));
-        return value.<ReadOutcome>map(
-                        record -> new ReadOutcome.Found(replica.clock().offset().toWallTime(record), served))
+        return value.<ReadOutcome>map(record -> new ReadOutcome.Found(
+                        replica.clock().offset().toWallTime(StoredCollection.summarize(record)), served))
                 .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Logs the units of one Redis request, so that it is applied at most once however often it is sent.
  *
- * <p>Units share the open entry until one of them changes a key that the entry has changed already, because each version
- * of a key has its own revision. Every entry in which the request has changes also gets a {@link SlotRecord} with the
+ * <p>Units share the open entry until one of them changes a string that the entry has changed already, because each version
+ * of it has its own revision. Every entry in which the request has changes also gets a {@link SlotRecord} with the
  * replies up to there. A retry {@linkplain #replay replays} those records and continues after them.
  *
  * <p>A first attempt that changes nothing logs nothing, and a gateway that has retried ignores its reply. A retry always
@@ -133,12 +133,14 @@ final class RunLog {
             clear(reply, keyspace.cleared());
             return;
         }
-        List<Command> writes = new ArrayList<>(2);
+        List<Keyspace.Cell> writes = new ArrayList<>(2);
         boolean conflicts = false;
         for (Keyspace.Cell cell : keyspace.cells()) {
             if (cell.isChanged()) {
-                writes.add(cell.write(Condition.ALWAYS));
-                conflicts |= batch.changes(Space.KEYS, cell.storedKey());
+                writes.add(cell);
+                conflicts |= cell.changesCollection()
+                        ? !batch.canMerge(cell.storedKey())
+                        : batch.changes(Space.KEYS, cell.storedKey());
             }
         }
         if (writes.isEmpty() && keyspace.publications().isEmpty()) {
@@ -146,20 +148,14 @@ final class RunLog {
             return;
         }
         if (conflicts
-                || !batch.hasRoomFor(writes.size(), keyspace.changedBytes())
+                || !batch.hasRoomFor(writes.size() + keyspace.collectionPages().changes(), keyspace.changedBytes())
                 || batch.changes(Space.IDEMPOTENCY, recordId())) {
             record(changed);
             batch.close();
         }
-        Evaluation evaluation = batch.evaluation();
-        for (Command write : writes) {
-            boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
-            Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
-            batch.add(
-                    evaluation.of(write, before) instanceof Evaluation.Verdict.Store store
-                            ? new Change.Put(write.key(), store.record())
-                            : new Change.Delete(write.key()));
-        }
+        writes.forEach(cell -> write(cell, view));
+        keyspace.collectionPages().forEachChange(batch::mergePage);
+        keyspace.droppedIds().forEach(batch::dropPages);
         for (Publication each : keyspace.publications()) {
             batch.add(
                     new Change.Publish(new Publication(each.channel(), each.message(), each.isShard(), predecessor())));
@@ -168,6 +164,20 @@ final class RunLog {
         add(reply);
         changed = replies.size();
         changedBytes += keyspace.changedBytes();
+    }
+
+    private void write(Keyspace.Cell cell, RunView view) {
+        Command write = cell.write(Condition.ALWAYS);
+        boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
+        Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
+        Change change = batch.evaluation().of(write, before) instanceof Evaluation.Verdict.Store store
+                ? new Change.Put(write.key(), store.record())
+                : new Change.Delete(write.key());
+        if (cell.changesCollection()) {
+            batch.merge(write.key(), change);
+        } else {
+            batch.add(change);
+        }
     }
 
     /** Logs a clear in an entry that changes no other key. */

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
+import io.quorate.api.Value;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Keyspace;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that load has completed. A page
  * of keys is always a miss at first; one is loaded in each round.
  */
-final class RunView {
+final class RunView implements Keyspace.Partition {
 
     private record StoreKey(Space space, Bytes key) {}
 
@@ -49,8 +50,23 @@ final class RunView {
         this.batch = batch;
     }
 
-    /** Returns a client key's record with wall-clock times; empty if it is missing or expired. */
-    Optional<Record> unexpired(Bytes key) {
+    @Override
+    public Optional<Bytes> collectionPage(Bytes pageKey) {
+        return read(Space.PAGES, pageKey).map(record -> record.value().bytes());
+    }
+
+    @Override
+    public Bytes newCollectionId(Bytes databasePrefix) {
+        return batch.newCollectionId(databasePrefix);
+    }
+
+    /** Returns the value that a write would replace, if it may own pages. */
+    Optional<Value> replaced(Bytes key) {
+        return batch.mayHavePages() ? read(Space.KEYS, key).map(Record::value) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Record> unexpired(Bytes key) {
         return read(Space.KEYS, key)
                 .filter(record -> !hasExpired(record.expiresMillis()))
                 .map(batch.evaluation()::toWallTime);
@@ -74,8 +90,8 @@ final class RunView {
         return true;
     }
 
-    /** Implements {@link Keyspace.Pages}. */
-    Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
+    @Override
+    public Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
         var request = new ScanRequest(replica.partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
         ScannedKeys keys = pages.get(request);
         if (keys == null || !keys.catchUp(replica.log(), batch.openChanges())) {

@@ -54,6 +54,12 @@ final class Runs {
     /** After this many rounds of loads other writes are held back, because they may keep changing what a script reads. */
     private static final int CONCURRENT_ROUNDS = 2;
 
+    /** A unit that lacks pages may exceed its budget this often, because each round loads one level of a tree. */
+    private static final int MAX_PAGE_ROUNDS = 8;
+
+    private static final Reply PAGE_LOST = Errors.failure(
+            "ERR a page of a collection is missing; nothing was changed. Delete the key, or restore it from a backup");
+
     private static final class PendingRun {
         final Origin origin;
         final RunRequest request;
@@ -62,8 +68,8 @@ final class Runs {
         final RunView view;
         int rounds;
 
-        /** Whether an earlier round exceeded the budget, which the missing records may have caused. */
-        boolean hasExceeded;
+        /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
+        int exceededRounds;
 
         PendingRun(Origin origin, RunRequest request, long deadlineNanos, Interpreter.Scope scope, RunView view) {
             this.origin = origin;
@@ -207,17 +213,24 @@ final class Runs {
         long nowMillis = batch.evaluation().wallMillis();
         var shared =
                 new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis);
-        Keyspace keyspace = new Keyspace(shared, run.view::unexpired, run.view::page);
+        Keyspace keyspace = new Keyspace(shared, run.view);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
         Reply reply = interpreter.run(log.next());
         keyspace.announceOverwritten(run.view::isExpired);
+        keyspace.releasePages(run.view::replaced);
+        if (keyspace.hasRevealedRevision()) {
+            batch.revealRevisions();
+        }
         context.scripts.charge(interpreter.work());
         boolean isExceeded = keyspace.budget().isExceeded();
-        if (isExceeded && (run.hasExceeded || !run.view.hasMisses())) {
+        boolean hasMissedPage = keyspace.collectionPages().hasMissed();
+        if (isExceeded && (run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1) || !run.view.hasMisses())) {
             context.redis.budgetExceeded();
             log.add(reply);
         } else if (run.view.hasMisses()) {
-            run.hasExceeded |= isExceeded;
+            run.exceededRounds += isExceeded ? 1 : 0;
+        } else if (hasMissedPage) {
+            log.add(PAGE_LOST);
         } else if (context.diskIsLow() && keyspace.storesValues()) {
             log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
         } else if (request.attempt().isPresent()) {

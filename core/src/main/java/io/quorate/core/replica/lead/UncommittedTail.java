@@ -22,6 +22,7 @@ final class UncommittedTail {
 
     private final Map<Bytes, Version> keys = new HashMap<>();
     private final Map<Bytes, Version> ids = new HashMap<>();
+    private final Map<Bytes, Version> pages = new HashMap<>();
     private int idempotencyRecords;
 
     /** The uncommitted clears, oldest first. */
@@ -32,12 +33,15 @@ final class UncommittedTail {
         switch (change) {
             case Change.Put put -> put(Space.KEYS, put.key(), index, Optional.of(put.record()));
             case Change.Delete delete -> put(Space.KEYS, delete.key(), index, Optional.empty());
+            case Change.PutPage put -> put(Space.PAGES, put.key(), index, Optional.of(put.record()));
+            case Change.DeletePage delete -> put(Space.PAGES, delete.key(), index, Optional.empty());
             case Change.Expire expire -> put(expire.space(), expire.key(), index, Optional.empty());
             case Change.RecordOutcome remember ->
                 put(Space.IDEMPOTENCY, remember.id(), index, Optional.of(remember.record()));
             case Change.RenewSession renew -> put(Space.IDEMPOTENCY, renew.id(), index, Optional.of(renew.record()));
             case Change.Clear(KeyRanges cleared) -> {
                 keys.keySet().removeIf(cleared::contains);
+                pages.keySet().removeIf(cleared::contains);
                 clears.addLast(cleared);
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
@@ -47,6 +51,7 @@ final class UncommittedTail {
     private Map<Bytes, Version> versions(Space space) {
         return switch (space) {
             case KEYS -> keys;
+            case PAGES -> pages;
             case IDEMPOTENCY -> ids;
         };
     }
@@ -62,6 +67,8 @@ final class UncommittedTail {
             switch (change) {
                 case Change.Put put -> remove(Space.KEYS, put.key(), entry.index());
                 case Change.Delete delete -> remove(Space.KEYS, delete.key(), entry.index());
+                case Change.PutPage put -> remove(Space.PAGES, put.key(), entry.index());
+                case Change.DeletePage delete -> remove(Space.PAGES, delete.key(), entry.index());
                 case Change.Expire expire -> remove(expire.space(), expire.key(), entry.index());
                 case Change.RecordOutcome remember -> remove(Space.IDEMPOTENCY, remember.id(), entry.index());
                 case Change.RenewSession renew -> remove(Space.IDEMPOTENCY, renew.id(), entry.index());
@@ -104,7 +111,7 @@ final class UncommittedTail {
     Lookup lookup(Space space, Bytes key) {
         Version version = versions(space).get(key);
         if (version == null) {
-            return space == Space.KEYS && isCleared(key) ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
+            return space.isClientData() && isCleared(key) ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
         }
         return version.record().<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT);
     }

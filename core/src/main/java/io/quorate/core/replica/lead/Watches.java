@@ -7,6 +7,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -218,7 +219,9 @@ final class Watches {
         long timeMillis = offset.toWallTime(entry.logTimeMillis());
         Revision revision = Positions.revision(entry.position());
         return switch (change) {
-            case Change.Put put -> new KeyChange.Put(put.key(), offset.toWallTime(put.record()), item, timeMillis);
+            case Change.Put put ->
+                new KeyChange.Put(
+                        put.key(), offset.toWallTime(StoredCollection.summarize(put.record())), item, timeMillis);
             case Change.Delete delete -> new KeyChange.Deleted(delete.key(), revision, item, timeMillis);
             case Change.Expire expire -> new KeyChange.Expired(expire.key(), revision, item, timeMillis);
             default -> throw new IllegalStateException("not a change of a key");

@@ -9,6 +9,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
@@ -38,7 +39,7 @@ import java.util.Optional;
  *
  * <p>A command that depends on the key's state is evaluated against the uncommitted tail on top of the applied state.
  * If the key is not in memory, later commands on it queue behind the load, unless all keys were cleared meanwhile. A
- * blind write is appended at once.
+ * blind write is appended at once, unless the partition has pages of collections, which it might have to drop.
  */
 final class Writes {
     private static final Outcome FLUSHES_OTHER_DATABASES = new Outcome.NotApplied(
@@ -142,7 +143,10 @@ final class Writes {
     /** Accepts a write that is not a retry. */
     void accept(WriteAttempt attempt) {
         WriteRequest request = attempt.request;
-        boolean blind = !request.isRepeatable() && !request.isAtomic() && Evaluation.isBlind(request.command());
+        boolean blind = !request.isRepeatable()
+                && !request.isAtomic()
+                && !batch.mayHavePages()
+                && Evaluation.isBlind(request.command());
         Optional<Bytes> unknown = Optional.empty();
         for (Command command : request.commands()) {
             boolean isUnknown = known(attempt, Space.KEYS, command.key()) instanceof Lookup.NotInMemory;
@@ -268,6 +272,7 @@ final class Writes {
                 : PendingWrite.evaluated(attempt.origin, batch.revision(), first.existed(), first.result());
         for (Change change : changes.isEmpty() ? List.of(new Change.Time()) : changes) {
             batch.add(change);
+            dropReplacedPages(attempt, change);
             if (context.rules.mayCloseBetween()) {
                 batch.close();
             }
@@ -276,6 +281,18 @@ final class Writes {
                 .name()
                 .ifPresent(name -> batch.add(deduplicator.recordOutcome(attempt, name, write, batch.logTimeMillis())));
         inLog(write);
+    }
+
+    /** Only a change of the TTL keeps a collection. */
+    private void dropReplacedPages(WriteAttempt attempt, Change change) {
+        Bytes kept = change instanceof Change.Put put
+                ? StoredCollection.idOf(put.record().value())
+                : Bytes.EMPTY;
+        change.clientKey()
+                .flatMap(key -> found(attempt, key))
+                .map(before -> StoredCollection.idOf(before.value()))
+                .filter(id -> !id.equals(kept))
+                .ifPresent(batch::dropPages);
     }
 
     private void rejected(WriteAttempt attempt, Outcome outcome) {

@@ -32,6 +32,8 @@ public final class EntrySizes {
         return switch (change) {
             case Change.Put put -> of(put.key(), put.record());
             case Change.Delete delete -> OBJECT_BYTES + delete.key().length();
+            case Change.PutPage put -> of(put.key(), put.record());
+            case Change.DeletePage delete -> OBJECT_BYTES + delete.key().length();
             case Change.Expire expire -> OBJECT_BYTES + expire.key().length();
             case Change.RecordOutcome remember -> of(remember.id(), remember.record());
             case Change.RenewSession renew -> of(renew.id(), renew.record());

@@ -1,5 +1,6 @@
 package io.quorate.core.replica.table;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
@@ -26,7 +27,7 @@ public final class FrozenTable {
         return layer.cleared();
     }
 
-    /** The changes, sorted by space and key, each key once. */
+    /** The changes, sorted by space and key, each key once. The pages of a dropped collection are left out. */
     public List<StoredChange> sorted() {
         List<StoredChange> changes = new ArrayList<>();
         for (Space space : Space.values()) {
@@ -34,7 +35,19 @@ public final class FrozenTable {
             layer.forEach(space, _ -> true, (key, state) -> changes.add(new StoredChange(space, key, record(state))));
             changes.subList(from, changes.size()).sort(Comparator.comparing(StoredChange::key));
         }
-        return changes;
+        return withoutDroppedPages(changes);
+    }
+
+    private static List<StoredChange> withoutDroppedPages(List<StoredChange> sorted) {
+        List<StoredChange> kept = new ArrayList<>(sorted.size());
+        Bytes dropped = null;
+        for (StoredChange change : sorted) {
+            if (dropped == null || !change.key().startsWith(dropped)) {
+                kept.add(change);
+                dropped = change.dropsCollection() ? change.key() : null;
+            }
+        }
+        return kept;
     }
 
     private static Optional<Record> record(Lookup state) {

@@ -35,6 +35,7 @@ public final class KeyTable {
     private long logTimeMillis;
     private ClockOffset clockOffset;
     private int idempotencyRecords;
+    private boolean hasAppliedPages;
     private @Nullable FrozenTable initialFlush;
 
     /**
@@ -78,6 +79,11 @@ public final class KeyTable {
     /** How many idempotency keys and sessions are in the state. */
     public int idempotencyRecords() {
         return idempotencyRecords;
+    }
+
+    /** Whether the table has ever had a page of a collection. If not, only the store can have any. */
+    public boolean hasAppliedPages() {
+        return hasAppliedPages;
     }
 
     public long unflushedBytes() {
@@ -137,6 +143,11 @@ public final class KeyTable {
         switch (change) {
             case Change.Put put -> active.put(Space.KEYS, put.key(), put.record(), writer, bytes);
             case Change.Delete delete -> active.remove(Space.KEYS, delete.key(), bytes);
+            case Change.PutPage put -> {
+                hasAppliedPages = true;
+                active.put(Space.PAGES, put.key(), put.record(), writer, bytes);
+            }
+            case Change.DeletePage delete -> active.remove(Space.PAGES, delete.key(), bytes);
             case Change.RecordOutcome remember -> {
                 idempotencyRecords++;
                 active.put(Space.IDEMPOTENCY, remember.id(), remember.record(), writer, bytes);

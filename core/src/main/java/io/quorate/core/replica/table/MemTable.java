@@ -25,6 +25,7 @@ final class MemTable {
     private final long seed;
     private final StateTable idempotencyRecords;
     private StateTable keys;
+    private StateTable pages;
     private KeyRanges cleared = KeyRanges.NONE;
     private long bytes;
 
@@ -32,12 +33,14 @@ final class MemTable {
     MemTable(long seed) {
         this.seed = seed;
         this.keys = new StateTable(seed);
+        this.pages = new StateTable(seed);
         this.idempotencyRecords = new StateTable(seed);
     }
 
     private StateTable of(Space space) {
         return switch (space) {
             case KEYS -> keys;
+            case PAGES -> pages;
             case IDEMPOTENCY -> idempotencyRecords;
         };
     }
@@ -46,7 +49,7 @@ final class MemTable {
     @Nullable Lookup get(Space space, Bytes key) {
         ByteBuffer state = of(space).get(key);
         if (state == null) {
-            return space == Space.KEYS && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
+            return space.isClientData() && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
         }
         return lookup(state);
     }
@@ -63,7 +66,7 @@ final class MemTable {
         RecordCodecV1.write(writer, record);
         boolean hasGrown = of(space).put(key, writer.asBuffer());
         // A slot record is overwritten by every Redis write, and counting it each time would cause needless flushes.
-        bytes += hasGrown || space == Space.KEYS || !IdempotencyIds.isOfSlot(key) ? sizeBytes : 0;
+        bytes += hasGrown || space.isClientData() || !IdempotencyIds.isOfSlot(key) ? sizeBytes : 0;
     }
 
     void remove(Space space, Bytes key, long sizeBytes) {
@@ -71,9 +74,10 @@ final class MemTable {
         bytes += sizeBytes;
     }
 
-    /** Removes clients' keys, including those in older tables and in the store. */
+    /** Removes clients' keys and pages, including those in older tables and in the store. */
     void clear(KeyRanges ranges, long sizeBytes) {
-        keys = ranges.equals(KeyRanges.ALL) ? new StateTable(seed) : copyOfKeys(key -> !ranges.contains(key));
+        keys = without(keys, ranges);
+        pages = without(pages, ranges);
         cleared = cleared.union(ranges);
         bytes += sizeBytes;
     }
@@ -96,13 +100,17 @@ final class MemTable {
     MemTable startingWith(Bytes prefix) {
         MemTable copy = new MemTable(seed);
         copy.cleared = cleared;
-        copy.keys = copyOfKeys(key -> key.startsWith(prefix));
+        copy.keys = copyOf(keys, key -> key.startsWith(prefix));
         return copy;
     }
 
-    private StateTable copyOfKeys(Predicate<Bytes> wanted) {
+    private StateTable without(StateTable table, KeyRanges ranges) {
+        return ranges.equals(KeyRanges.ALL) ? new StateTable(seed) : copyOf(table, key -> !ranges.contains(key));
+    }
+
+    private StateTable copyOf(StateTable table, Predicate<Bytes> wanted) {
         StateTable copy = new StateTable(seed);
-        keys.forEach((key, state) -> {
+        table.forEach((key, state) -> {
             if (wanted.test(key)) {
                 copy.put(key, state);
             }
@@ -115,7 +123,7 @@ final class MemTable {
     }
 
     boolean isEmpty() {
-        return cleared.isEmpty() && keys.size() == 0 && idempotencyRecords.size() == 0;
+        return cleared.isEmpty() && keys.size() == 0 && pages.size() == 0 && idempotencyRecords.size() == 0;
     }
 
     /** An estimate; a key is counted again each time it changes. */

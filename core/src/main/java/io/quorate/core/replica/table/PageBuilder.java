@@ -6,6 +6,8 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +62,9 @@ final class PageBuilder {
             count++;
             expiresMillis = Math.min(expiresMillis, record.expiresMillis());
             if (request.detail() != ScanDetail.COUNT) {
-                add(key, request.detail() == ScanDetail.KEYS ? withoutValue(record) : record);
+                boolean omitsValue = request.detail() == ScanDetail.KEYS
+                        && CollectionType.of(record.value()).isEmpty();
+                add(key, omitsValue ? withoutValue(record) : StoredCollection.summarize(record));
             }
         }
     }

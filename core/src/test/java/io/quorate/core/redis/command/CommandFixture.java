@@ -2,7 +2,9 @@ package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs commands on one keyspace of database 1, with all keyspace notifications enabled. */
-final class CommandFixture {
+public final class CommandFixture {
 
     static final long NOW_MILLIS = 1_000_000;
     static final int MAX_VALUE_BYTES = 1 << 20;
@@ -26,14 +28,27 @@ final class CommandFixture {
     final Map<Bytes, Record> stored = new HashMap<>();
 
     final Keyspace keyspace = new Keyspace(
-            new Keyspace.Context(1, NOW_MILLIS, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$n", 1), RedisEnvironment.NONE),
-            key -> Optional.ofNullable(stored.get(key)));
+            new Keyspace.Context(
+                    1, NOW_MILLIS, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztn", 1), RedisEnvironment.NONE),
+            new Keyspace.Partition() {
+                private long ids;
+
+                @Override
+                public Optional<Record> unexpired(Bytes storedKey) {
+                    return Optional.ofNullable(stored.get(storedKey));
+                }
+
+                @Override
+                public Bytes newCollectionId(Bytes databasePrefix) {
+                    return PageKeys.id(databasePrefix, new Revision(1, 1), ids++);
+                }
+            });
 
     Permissions permissions = Permissions.ALL;
     private int reportedEvents;
 
     /** Runs a space-separated command, and returns its reply as text. */
-    String call(String line) {
+    public String call(String line) {
         Arguments command =
                 new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
         return text(new Interpreter(keyspace, new Interpreter.Scope("", permissions, Map.of(), _ -> true))
@@ -41,7 +56,7 @@ final class CommandFixture {
     }
 
     /** Returns the events since the last call, each with its key. */
-    List<String> events() {
+    public List<String> events() {
         List<String> events = keyspace.publications().stream()
                 .skip(reportedEvents)
                 .map(event -> event.channel().toString().replace("__keyevent@1__:", "") + " " + event.message())
@@ -56,9 +71,14 @@ final class CommandFixture {
             case Reply.Failure(String text) -> text;
             case Reply.Int(long number) -> Long.toString(number);
             case Reply.Bulk(Bytes bytes) -> bytes.toString();
-            case Reply.Null _ -> "nil";
+            case Reply.Real(String text) -> text;
+            case Reply.Null _, Reply.NullArray _ -> "nil";
             case Reply.Array(List<Reply> items) ->
                 items.stream().map(CommandFixture::text).collect(Collectors.joining(" "));
+            case Reply.Members(var items) -> text(new Reply.Array(items));
+            case Reply.Pairs(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
+            case Reply.Tuples(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
+            case Reply.Groups(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
             default -> reply.toString();
         };
     }

@@ -37,7 +37,7 @@ class CopyCommandsTest {
     @Test
     void renameMovesTheValueWithItsTtlAndIsNotAnnouncedAsADeletion() {
         assertThat(redis.call("RENAME a b")).isEqualTo("OK");
-        assertThat(redis.keyspace.value(Bytes.utf8("b"))).contains(JSON);
+        assertThat(redis.keyspace.stored(Bytes.utf8("b"))).contains(JSON);
         assertThat(redis.call("PTTL b")).isEqualTo("700");
         assertThat(redis.call("EXISTS a")).isEqualTo("0");
         assertThat(redis.events()).containsExactly("new b", "rename_from a", "rename_to b");

@@ -1,6 +1,6 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.CONNECTION;
+import static io.quorate.core.redis.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
@@ -10,9 +10,9 @@ import io.quorate.core.port.AccessService;
 import io.quorate.core.port.AccessService.AuthResult;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,14 +1,14 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.SERVER;
+import static io.quorate.core.redis.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -54,7 +54,7 @@ final class CatalogCommands {
         Arguments command = new Arguments(arguments.from(2));
         CommandSpec<Preparation> spec = CommandTable.find(command.word(0))
                 .orElseThrow(() -> new CommandException("ERR Invalid command specified"));
-        if (spec.firstKey() == 0 && !spec.flags().contains(CommandSpec.MOVABLE_KEYS)) {
+        if (!spec.hasKeys()) {
             throw new CommandException("ERR The command has no key arguments");
         }
         if (!spec.acceptsArity(command.count())) {
@@ -85,6 +85,8 @@ final class CatalogCommands {
     private static List<String> categories(CommandSpec<Preparation> spec) {
         String access = spec.flags().contains("write") ? "write" : "read";
         return switch (spec.family()) {
+            case HASH, LIST, SET, STREAM -> List.of(spec.family().label(), access);
+            case ZSET -> List.of("sortedset", access);
             case STRING, NUMBER -> List.of("string", access);
             case KEY, EXPIRY, LISTING -> List.of("keyspace", access);
             case BITMAP -> List.of("bitmap", access);

@@ -1,8 +1,8 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.redis.command.CommandFamily;
-import io.quorate.core.redis.command.CommandSpec;
-import io.quorate.core.redis.command.LeaderCommand;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.command.LeaderCommands;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class CommandTable {
     public static boolean needsUpgrade(CommandSpec<?> spec) {
         return spec.family() == CommandFamily.SCRIPT
                 || spec.family() == CommandFamily.PUBSUB
-                || (spec.firstKey() > 0 && !BEFORE_UPGRADE.contains(spec.name()));
+                || (spec.hasKeys() && !BEFORE_UPGRADE.contains(spec.name()));
     }
 
     /** A gateway's row replaces the leader's row of the same name. */
@@ -56,7 +56,7 @@ public final class CommandTable {
 
     /** A command such as PING, which needs no partition, runs at the gateway. */
     private static Preparation forwarded(CommandSpec<LeaderCommand> spec) {
-        if (spec.firstKey() > 0 || spec.mayWrite()) {
+        if (spec.hasKeys() || spec.mayWrite()) {
             return (arguments, _) -> new Prepared.Keyed(spec, arguments, Optional.empty());
         }
         return (arguments, client) ->

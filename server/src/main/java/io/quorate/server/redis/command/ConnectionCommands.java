@@ -1,15 +1,15 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.CONNECTION;
+import static io.quorate.core.redis.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.LISTING;
+import static io.quorate.core.redis.CommandFamily.LISTING;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -8,12 +8,12 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandFamily;
-import io.quorate.core.redis.command.CommandSpec;
-import io.quorate.core.redis.command.LeaderCommand;
 import io.quorate.core.redis.command.ListingCalls;
 import io.quorate.core.scan.CountScan;
 import io.quorate.core.scan.MergedScan;

@@ -1,10 +1,10 @@
 package io.quorate.server.redis.command;
 
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.command.CommandSpec;
-import io.quorate.core.redis.command.LeaderCommand;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.PUBSUB;
+import static io.quorate.core.redis.CommandFamily.PUBSUB;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
 import io.quorate.server.redis.pubsub.Topic;

@@ -1,16 +1,16 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.SCRIPT;
+import static io.quorate.core.redis.CommandFamily.SCRIPT;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.core.redis.command.CommandSpec;
-import io.quorate.core.redis.command.LeaderCommand;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.redis.command.ScriptCalls;
 import io.quorate.server.redis.peers.SharedScripts;

@@ -1,16 +1,16 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.SERVER;
+import static io.quorate.core.redis.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.List;
 import java.util.Locale;

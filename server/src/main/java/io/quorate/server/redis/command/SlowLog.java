@@ -1,15 +1,15 @@
 package io.quorate.server.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.SERVER;
+import static io.quorate.core.redis.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

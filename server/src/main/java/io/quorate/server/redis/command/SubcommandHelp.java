@@ -1,7 +1,7 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.CommandSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -6,7 +6,6 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
-import io.quorate.api.Record;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
@@ -27,7 +26,6 @@ import io.quorate.core.replica.state.Responder;
 import io.quorate.server.fault.InjectedFaults;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +106,7 @@ public final class Cluster {
     }
 
     /** Returns a keyspace of database 0 for commands that run on this worker, by its clock. */
-    public Keyspace localKeyspace(Function<Bytes, Optional<Record>> source) {
+    public Keyspace localKeyspace(Keyspace.Partition source) {
         long now = InjectedFaults.wallMillis();
         return new Keyspace(
                 new Keyspace.Context(0, now, settings.maxValueBytes(), KeyspaceEvents.NONE, RedisEnvironment.NONE),

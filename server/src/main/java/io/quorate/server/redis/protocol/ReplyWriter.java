@@ -39,7 +39,11 @@ public final class ReplyWriter {
             case Reply.Array(var items) -> items('*', items, version, out);
             case Reply.Members(var items) -> items('~', items, version, out);
             case Reply.Push(var items) -> items('>', items, version, out);
-            case Reply.Pairs pairs -> pairs(pairs, version, out);
+            case Reply.Pairs(var pairs) -> pairs(pairs, version, out);
+            case Reply.Tuples(var pairs) when version == RESP3 -> items('*', Reply.nested(pairs), version, out);
+            case Reply.Tuples(var pairs) -> pairs(pairs, version, out);
+            case Reply.Groups(var pairs) when version == RESP3 -> pairs(pairs, version, out);
+            case Reply.Groups(var pairs) -> items('*', Reply.nested(pairs), version, out);
         }
     }
 
@@ -64,10 +68,10 @@ public final class ReplyWriter {
         out.writeBytes(LINE_END);
     }
 
-    private static void pairs(Reply.Pairs pairs, int version, ByteBuf out) {
-        int size = pairs.items().size();
+    private static void pairs(List<Map.Entry<Reply, Reply>> pairs, int version, ByteBuf out) {
+        int size = pairs.size();
         number(out, version == RESP3 ? '%' : '*', version == RESP3 ? size : 2L * size);
-        for (Map.Entry<Reply, Reply> each : pairs.items()) {
+        for (Map.Entry<Reply, Reply> each : pairs) {
             write(each.getKey(), version, out);
             write(each.getValue(), version, out);
         }

@@ -180,6 +180,7 @@ final class JsonReplica {
         try (var _ = acquire(lock.readLock())) {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
+                case PAGES -> Optional.empty();
                 case IDEMPOTENCY -> Optional.ofNullable(idempotency.records().get(key));
             };
         }

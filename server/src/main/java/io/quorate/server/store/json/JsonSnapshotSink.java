@@ -68,6 +68,7 @@ final class JsonSnapshotSink implements SnapshotSink {
                     contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
                     added.add(key);
                 }
+                case PAGES -> throw new IllegalStateException("the JSON store cannot hold Redis collections");
                 case IDEMPOTENCY -> idempotencyPuts.put(key, Optional.of(record));
             }
         }

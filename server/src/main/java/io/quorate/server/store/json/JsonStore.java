@@ -116,6 +116,11 @@ public final class JsonStore implements KeyValueStore {
     }
 
     @Override
+    public boolean hasPages(int partition) {
+        return false;
+    }
+
+    @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
         try (var _ = guard.enter()) {
             return replica(partition).recordsFrom(from, limit);

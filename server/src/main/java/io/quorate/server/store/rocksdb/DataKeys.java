@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.log.Space;
 import java.nio.ByteBuffer;
 
 /**
@@ -11,6 +12,14 @@ final class DataKeys {
     static final int PREFIX_BYTES = 2 * Integer.BYTES;
 
     private DataKeys() {}
+
+    /**
+     * Returns the key generation of a space's records. Pages share the column family of the keys, because earlier releases
+     * cannot open a database with another one, and have the sign bit set.
+     */
+    static int generation(Space space, int keyGeneration) {
+        return space == Space.PAGES ? keyGeneration | Integer.MIN_VALUE : keyGeneration;
+    }
 
     static byte[] of(int partition, int keyGeneration, Bytes key) {
         byte[] encoded = new byte[PREFIX_BYTES + key.length()];

@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
+import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.ReplicaMeta;
@@ -41,6 +43,8 @@ final class DatabaseStore implements KeyValueStore {
     private static final int MAX_EXPECTED_BYTES = 8 << 20;
     private static final int MAX_READ_ATTEMPTS = 16;
     private static final long MAX_CHUNK_BYTES = 1 << 20;
+    private static final int MAX_SINGLY_DELETED_PAGES = 1_024;
+    private static final int MAX_COMPACTED_RANGES = 4;
 
     private final RocksDatabase database;
     private final RocksReplicas replicas;
@@ -95,7 +99,12 @@ final class DatabaseStore implements KeyValueStore {
                     return;
                 }
                 ReplicaState next = replicas.nextState(current, meta);
-                KeyRanges deleted = dataKeys(next, cleared);
+                KeyRanges deleted = dataKeys(next, Space.KEYS, cleared).union(dataKeys(next, Space.PAGES, cleared));
+                for (StoredChange change : changes) {
+                    if (change.dropsCollection()) {
+                        deleted = drop(batch, next, change.key(), deleted);
+                    }
+                }
                 deleted.ranges()
                         .forEach(range -> batch.deleteKeys(
                                 range.start().toArray(),
@@ -103,28 +112,52 @@ final class DatabaseStore implements KeyValueStore {
                 changes.forEach(change -> add(batch, next, change));
                 replicas.change(batch, current, next);
                 if (!deleted.isEmpty()) {
-                    uncompacted.accumulateAndGet(deleted, DatabaseStore::span);
+                    uncompacted.accumulateAndGet(deleted, DatabaseStore::cover);
                 }
                 expiries.written(current, next, changes);
             }
         }
     }
 
-    /** Translates a replica's client keys to {@link DataKeys}. Every range of the result has an end. */
-    private static KeyRanges dataKeys(ReplicaState state, KeyRanges keys) {
+    /** Deletes a small collection's pages one by one, because range deletions slow reads down; else adds their range. */
+    private KeyRanges drop(RocksBatch batch, ReplicaState state, Bytes id, KeyRanges deleted) {
+        KeyRanges range = dataKeys(state, Space.PAGES, new KeyRanges(List.of(id, PageKeys.end(id))));
+        List<byte[]> pages = new ArrayList<>();
+        try (RocksCursor cursor = database.cursor(
+                RocksFamily.DATA,
+                range.bounds().getFirst().toArray(),
+                range.bounds().getLast().toArray(),
+                null)) {
+            for (; cursor.valid(); cursor.next()) {
+                if (pages.size() == MAX_SINGLY_DELETED_PAGES) {
+                    return deleted.union(range);
+                }
+                pages.add(cursor.key());
+            }
+        } catch (DamagedException reportedByReads) {
+            return deleted.union(range);
+        }
+        pages.forEach(page -> batch.delete(RocksFamily.DATA, page));
+        return deleted;
+    }
+
+    /** Translates the keys of a replica's space to {@link DataKeys}. Every range of the result has an end. */
+    private static KeyRanges dataKeys(ReplicaState state, Space space, KeyRanges keys) {
+        int generation = DataKeys.generation(space, state.keyGeneration());
         int partition = state.meta().partition();
         List<Bytes> bounds = new ArrayList<>();
-        keys.bounds().forEach(bound -> bounds.add(Bytes.wrap(DataKeys.of(partition, state.keyGeneration(), bound))));
+        keys.bounds().forEach(bound -> bounds.add(Bytes.wrap(DataKeys.of(partition, generation, bound))));
         if (bounds.size() % 2 == 1) {
-            bounds.add(Bytes.wrap(DataKeys.end(partition, state.keyGeneration())));
+            bounds.add(Bytes.wrap(DataKeys.end(partition, generation)));
         }
         return new KeyRanges(bounds);
     }
 
-    /** Returns the smallest single range that covers both sets. */
-    private static KeyRanges span(KeyRanges one, KeyRanges other) {
+    /** Returns the union, or one range around it if it has too many to compact each. */
+    private static KeyRanges cover(KeyRanges one, KeyRanges other) {
         List<Bytes> bounds = one.union(other).bounds();
-        return new KeyRanges(List.of(bounds.getFirst(), bounds.getLast()));
+        return new KeyRanges(
+                bounds.size() <= 2 * MAX_COMPACTED_RANGES ? bounds : List.of(bounds.getFirst(), bounds.getLast()));
     }
 
     private static void add(RocksBatch batch, ReplicaState state, StoredChange change) {
@@ -133,7 +166,7 @@ final class DatabaseStore implements KeyValueStore {
         Optional<Record> record = change.record();
         if (record.isPresent()) {
             batch.putRecord(partition, state.keyGeneration(), at, record.get());
-        } else {
+        } else if (!change.dropsCollection()) {
             batch.deleteRecord(partition, state.keyGeneration(), at);
         }
     }
@@ -156,8 +189,24 @@ final class DatabaseStore implements KeyValueStore {
     public Optional<Record> read(int partition, Space space, Bytes key) {
         RocksFamily family = RocksFamily.of(space);
         byte[] encoded = readCurrent(
-                partition, keyGeneration -> database.value(family, DataKeys.of(partition, keyGeneration, key)));
+                partition,
+                keyGeneration ->
+                        database.value(family, DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key)));
         return Optional.ofNullable(encoded).map(bytes -> database.decoded(partition, new SpaceKey(space, key), bytes));
+    }
+
+    @Override
+    public boolean hasPages(int partition) {
+        return Boolean.TRUE.equals(readCurrent(partition, keyGeneration -> {
+            int generation = DataKeys.generation(Space.PAGES, keyGeneration);
+            try (RocksCursor cursor = database.cursor(
+                    RocksFamily.DATA,
+                    DataKeys.begin(partition, generation),
+                    DataKeys.end(partition, generation),
+                    null)) {
+                return cursor.valid();
+            }
+        }));
     }
 
     @Override
@@ -207,7 +256,7 @@ final class DatabaseStore implements KeyValueStore {
         Snapshot view = database.openView();
         try {
             for (Space space : Space.values()) {
-                add(digest, space, partition, keyGeneration, view);
+                add(digest, space, partition, DataKeys.generation(space, keyGeneration), view);
             }
         } finally {
             database.closeView(view);

@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.api.Record;
+import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.store.ReplicaState;
@@ -23,7 +24,10 @@ final class RocksBatch implements AutoCloseable {
     /** Puts a record, and its expiry index entry if it has a TTL. */
     void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {
         byte[] encoded = RecordCodecV1.toArray(record);
-        put(RocksFamily.of(at.space()), DataKeys.of(partition, keyGeneration, at.key()), encoded);
+        put(
+                RocksFamily.of(at.space()),
+                DataKeys.of(partition, DataKeys.generation(at.space(), keyGeneration), at.key()),
+                encoded);
         if (record.expiresMillis() != Record.NEVER) {
             Due due = new Due(at.space(), at.key(), record.expiresMillis());
             put(RocksFamily.EXPIRY, ExpiryKeys.of(partition, keyGeneration, due), new byte[0]);
@@ -32,7 +36,9 @@ final class RocksBatch implements AutoCloseable {
 
     /** Deletes a record. Its expiry index entry is removed lazily, when it falls due. */
     void deleteRecord(int partition, int keyGeneration, SpaceKey at) {
-        delete(RocksFamily.of(at.space()), DataKeys.of(partition, keyGeneration, at.key()));
+        delete(
+                RocksFamily.of(at.space()),
+                DataKeys.of(partition, DataKeys.generation(at.space(), keyGeneration), at.key()));
     }
 
     /** Deletes the client keys between two {@link DataKeys}; see {@link #deleteRecord}. */
@@ -44,6 +50,8 @@ final class RocksBatch implements AutoCloseable {
         for (RocksFamily family : RocksFamily.GENERATIONS) {
             deleteRange(family, DataKeys.begin(partition, keyGeneration), DataKeys.end(partition, keyGeneration));
         }
+        int pages = DataKeys.generation(Space.PAGES, keyGeneration);
+        deleteKeys(DataKeys.begin(partition, pages), DataKeys.end(partition, pages));
     }
 
     private void deleteRange(RocksFamily family, byte[] begin, byte[] end) {

@@ -2,6 +2,7 @@ package io.quorate.server.store.rocksdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.log.Space;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
@@ -196,6 +197,11 @@ final class RocksDatabase implements AutoCloseable {
                 for (RocksFamily family : RocksFamily.GENERATIONS) {
                     db.deleteFilesInRanges(handle(family), List.of(from, end), false);
                 }
+                int pages = DataKeys.generation(Space.PAGES, keyGeneration);
+                db.deleteFilesInRanges(
+                        handle(RocksFamily.DATA),
+                        List.of(DataKeys.begin(partition, pages), DataKeys.end(partition, pages)),
+                        false);
             }
         } catch (RocksDBException e) {
             throw failed("deleting files", e);

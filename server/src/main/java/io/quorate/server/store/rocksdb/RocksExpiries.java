@@ -10,6 +10,7 @@ import io.quorate.server.store.SpaceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,11 +90,7 @@ final class RocksExpiries {
                     nextMillis = entry.expiresMillis();
                     break;
                 }
-                if (isLive(partition, keyGeneration, entry)) {
-                    due.add(entry);
-                } else {
-                    stale.add(cursor.key());
-                }
+                live(partition, keyGeneration, entry).ifPresentOrElse(due::add, () -> stale.add(cursor.key()));
             }
         }
         remove(stale);
@@ -103,12 +100,14 @@ final class RocksExpiries {
         return new Expiries(due, nextMillis);
     }
 
-    /** Whether the entry's record exists and still has this expiry time. */
-    private boolean isLive(int partition, int keyGeneration, Due entry) {
+    /** Returns the entry's record if it exists and still has this expiry time. */
+    private Optional<Due> live(int partition, int keyGeneration, Due entry) {
         byte[] dataKey = DataKeys.of(partition, keyGeneration, entry.key());
         byte[] encoded = database.value(RocksFamily.of(entry.space()), dataKey);
         SpaceKey at = new SpaceKey(entry.space(), entry.key());
-        return encoded != null && database.decoded(partition, at, encoded).expiresMillis() == entry.expiresMillis();
+        return Optional.ofNullable(encoded)
+                .map(bytes -> Due.of(entry.space(), entry.key(), database.decoded(partition, at, bytes)))
+                .filter(found -> found.expiresMillis() == entry.expiresMillis());
     }
 
     private void remove(List<byte[]> entries) {

@@ -8,7 +8,7 @@ import java.util.List;
 enum RocksFamily {
     /** Required by RocksDB; always empty. */
     UNUSED("default"),
-    /** Client records, keyed by {@link DataKeys}. */
+    /** Client records and pages of collections, keyed by {@link DataKeys}. */
     DATA("data"),
     /** Idempotency records, keyed by {@link DataKeys}. */
     IDEMPOTENCY("remembered"),
@@ -28,7 +28,7 @@ enum RocksFamily {
 
     static RocksFamily of(Space space) {
         return switch (space) {
-            case KEYS -> DATA;
+            case KEYS, PAGES -> DATA;
             case IDEMPOTENCY -> IDEMPOTENCY;
         };
     }

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
 /**
@@ -21,12 +22,14 @@ final class RocksSnapshotSource implements SnapshotSource {
     private final RocksDatabase database;
     private final int partition;
     private final Snapshot view;
-    private final byte[] begin;
-    private final byte[] end;
+    private final int keyGeneration;
     private final long estimatedBytes;
     private final KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
     private final Deque<Space> remaining = new ArrayDeque<>(List.of(Space.values()));
-    private byte[] from;
+
+    /** The next key of the first remaining space; null at its start. */
+    private byte @Nullable [] from;
+
     private boolean closed;
 
     /** Takes the snapshot. Requires a database permit and the partition lock. */
@@ -34,12 +37,18 @@ final class RocksSnapshotSource implements SnapshotSource {
         this.database = database;
         this.partition = partition;
         this.view = database.openView();
-        this.begin = DataKeys.begin(partition, keyGeneration);
-        this.end = DataKeys.end(partition, keyGeneration);
-        this.from = begin;
+        this.keyGeneration = keyGeneration;
         this.estimatedBytes = remaining.stream()
-                .mapToLong(space -> database.sizeBytes(RocksFamily.of(space), begin, end))
+                .mapToLong(space -> database.sizeBytes(RocksFamily.of(space), begin(space), end(space)))
                 .sum();
+    }
+
+    private byte[] begin(Space space) {
+        return DataKeys.begin(partition, DataKeys.generation(space, keyGeneration));
+    }
+
+    private byte[] end(Space space) {
+        return DataKeys.end(partition, DataKeys.generation(space, keyGeneration));
     }
 
     @Override
@@ -50,7 +59,7 @@ final class RocksSnapshotSource implements SnapshotSource {
         try (var _ = database.enter()) {
             while (!remaining.isEmpty() && addRemaining(remaining.getFirst(), maxBytes)) {
                 remaining.removeFirst();
-                from = begin;
+                from = null;
             }
         }
         return packer.isEmpty() ? Optional.empty() : Optional.of(packer.finishChunk());
@@ -58,7 +67,8 @@ final class RocksSnapshotSource implements SnapshotSource {
 
     /** Adds the remaining records of the space; returns false if the chunk fills up first. */
     private boolean addRemaining(Space space, int maxBytes) {
-        try (RocksCursor cursor = database.cursor(RocksFamily.of(space), from, end, view)) {
+        try (RocksCursor cursor =
+                database.cursor(RocksFamily.of(space), from == null ? begin(space) : from, end(space), view)) {
             for (; cursor.valid(); cursor.next()) {
                 if (!add(space, cursor.key(), cursor.value(), maxBytes)) {
                     from = cursor.key();

@@ -252,6 +252,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public boolean hasPages(int partition) {
+        return readFrom(partition, store -> store.hasPages(partition));
+    }
+
+    @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
         return readFrom(partition, store -> store.recordsFrom(partition, from, limit));
     }

@@ -82,6 +82,15 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         return user.isEmpty() ? Caller.ANONYMOUS : Caller.delegated(user, "");
     }
 
+    @Override
+    public boolean storesPages(int partition) {
+        try {
+            return store.hasPages(partition);
+        } catch (DamagedException reportedByReads) {
+            return true;
+        }
+    }
+
     /** Reads on the event loop while the store's caches have the data, which saves two thread switches for each key. */
     @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {

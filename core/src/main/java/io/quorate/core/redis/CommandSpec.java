@@ -1,13 +1,13 @@
-package io.quorate.core.redis.command;
+package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.access.Permissions;
-import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One row of a command table.
@@ -19,6 +19,7 @@ import java.util.List;
  * @param lastKey the index of the last key; negative to count from the end
  * @param step the distance between keys
  * @param destination the index of the only key that a write command changes, or 0 if it may change all
+ * @param movableKeys finds the keys if their positions depend on the arguments; it never throws
  * @param summary the text for COMMAND DOCS
  */
 public record CommandSpec<H>(
@@ -30,6 +31,7 @@ public record CommandSpec<H>(
         int lastKey,
         int step,
         int destination,
+        Optional<Function<Arguments, List<Bytes>>> movableKeys,
         String summary,
         H handler) {
 
@@ -44,8 +46,8 @@ public record CommandSpec<H>(
     /** Scripts cannot call the command. */
     public static final String NO_SCRIPT = "noscript";
 
-    /** The second argument is the number of keys, which follow it. */
-    public static final String MOVABLE_KEYS = "movablekeys";
+    /** The positions of the keys depend on the arguments. */
+    private static final String MOVABLE_KEYS = "movablekeys";
 
     /** The command waits on purpose. */
     public static final String BLOCKING = "blocking";
@@ -60,24 +62,59 @@ public record CommandSpec<H>(
             int step,
             String summary,
             H handler) {
-        this(name, arity, family, flags, firstKey, lastKey, step, 0, summary, handler);
+        this(name, arity, family, flags, firstKey, lastKey, step, 0, Optional.empty(), summary, handler);
     }
 
-    CommandSpec<H> withDestination(int index) {
-        return new CommandSpec<>(name, arity, family, flags, firstKey, lastKey, step, index, summary, handler);
+    public CommandSpec<H> withDestination(int index) {
+        return new CommandSpec<>(
+                name, arity, family, flags, firstKey, lastKey, step, index, movableKeys, summary, handler);
     }
 
     public CommandSpec<H> withKeys(int first, int last, int distance) {
-        return new CommandSpec<>(name, arity, family, flags, first, last, distance, destination, summary, handler);
+        return new CommandSpec<>(
+                name, arity, family, flags, first, last, distance, destination, movableKeys, summary, handler);
     }
 
     public CommandSpec<H> withFlags(String... others) {
         return new CommandSpec<>(
-                name, arity, family, List.of(others), firstKey, lastKey, step, destination, summary, handler);
+                name,
+                arity,
+                family,
+                List.of(others),
+                firstKey,
+                lastKey,
+                step,
+                destination,
+                movableKeys,
+                summary,
+                handler);
+    }
+
+    /** Declares the keys that a function finds, in addition to those at fixed positions. Call it after {@link #withFlags}. */
+    public CommandSpec<H> withMovableKeys(Function<Arguments, List<Bytes>> finder) {
+        List<String> more =
+                Stream.concat(flags.stream(), Stream.of(MOVABLE_KEYS)).toList();
+        return new CommandSpec<>(
+                name, arity, family, more, firstKey, lastKey, step, destination, Optional.of(finder), summary, handler);
+    }
+
+    /** Declares that the argument at an index is a number of keys, which follow it. An invalid number declares none. */
+    public CommandSpec<H> withCountedKeys(int index) {
+        return withMovableKeys(arguments -> {
+            long count = Arguments.number(arguments.at(index)).orElse(0L);
+            return count < 0 || count > arguments.count() - index - 1
+                    ? List.of()
+                    : arguments.from(index + 1).subList(0, (int) count);
+        });
+    }
+
+    public boolean hasKeys() {
+        return firstKey > 0 || movableKeys.isPresent();
     }
 
     public <T> CommandSpec<T> withHandler(T other) {
-        return new CommandSpec<>(name, arity, family, flags, firstKey, lastKey, step, destination, summary, other);
+        return new CommandSpec<>(
+                name, arity, family, flags, firstKey, lastKey, step, destination, movableKeys, summary, other);
     }
 
     public boolean acceptsArity(int words) {
@@ -89,22 +126,17 @@ public record CommandSpec<H>(
         return flags.contains(WRITE) || flags.contains(MAY_REPLICATE);
     }
 
-    /** Returns the keys that the command declares; none if their number is invalid. */
+    /** Returns the keys that the command declares. */
     public List<Bytes> keys(Arguments arguments) {
-        if (firstKey > 0 && firstKey == lastKey && firstKey < arguments.count()) {
+        if (movableKeys.isEmpty() && firstKey > 0 && firstKey == lastKey && firstKey < arguments.count()) {
             return List.of(arguments.at(firstKey));
-        }
-        if (flags.contains(MOVABLE_KEYS)) {
-            long count = Arguments.number(arguments.at(2)).orElse(0L);
-            return count < 0 || count > arguments.count() - 3
-                    ? List.of()
-                    : arguments.from(3).subList(0, (int) count);
         }
         List<Bytes> keys = new ArrayList<>();
         int last = lastKey < 0 ? arguments.count() + lastKey : lastKey;
         for (int index = firstKey; firstKey > 0 && index <= last && index < arguments.count(); index += step) {
             keys.add(arguments.at(index));
         }
+        movableKeys.ifPresent(finder -> keys.addAll(finder.apply(arguments)));
         return keys;
     }
 

@@ -1,37 +1,40 @@
 package io.quorate.core.redis.command;
 
-import static io.quorate.core.redis.command.CommandFamily.STRING;
+import static io.quorate.core.redis.CommandFamily.STRING;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 
 /** SET and the other commands that replace a value. */
-final class SetCommands {
+final class AssignmentCommands {
 
-    private SetCommands() {}
+    private AssignmentCommands() {}
 
     static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                STRING.writes("SET", -3, "Sets the value of a key.", SetCommands::set),
-                STRING.writes("SETNX", 3, "Sets the value of a key that does not exist.", SetCommands::setAllIfAbsent),
+                STRING.writes("SET", -3, "Sets the value of a key.", AssignmentCommands::set),
+                STRING.writes(
+                        "SETNX", 3, "Sets the value of a key that does not exist.", AssignmentCommands::setAllIfAbsent),
                 STRING.writes("SETEX", 4, "Sets a value with a TTL in seconds.", setFor(ExpiryOption.Form.EX)),
                 STRING.writes("PSETEX", 4, "Sets a value with a TTL in milliseconds.", setFor(ExpiryOption.Form.PX)),
-                STRING.writes("GETSET", 3, "Sets a value and returns the previous one.", SetCommands::getSet),
-                STRING.writes("MSET", -3, "Sets the values of keys.", SetCommands::setAll)
+                STRING.writes("GETSET", 3, "Sets a value and returns the previous one.", AssignmentCommands::getSet),
+                STRING.writes("MSET", -3, "Sets the values of keys.", AssignmentCommands::setAll)
                         .withKeys(1, -1, 2),
                 STRING.writes(
                                 "MSETNX",
                                 -3,
                                 "Sets the values of keys only if none of them exists.",
-                                SetCommands::setAllIfAbsent)
+                                AssignmentCommands::setAllIfAbsent)
                         .withKeys(1, -1, 2));
     }
 

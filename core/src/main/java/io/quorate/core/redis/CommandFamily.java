@@ -1,4 +1,4 @@
-package io.quorate.core.redis.command;
+package io.quorate.core.redis;
 
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +16,11 @@ public enum CommandFamily {
     BITMAP,
     SCRIPT,
     PUBSUB,
+    HASH,
+    LIST,
+    SET,
+    ZSET,
+    STREAM,
     /** Commands that are unknown or not supported. */
     OTHER;
 
@@ -31,12 +36,12 @@ public enum CommandFamily {
     }
 
     /** A command that reads one key, which is its first argument. */
-    CommandSpec<LeaderCommand> reads(String name, int arity, String summary, LeaderCommand command) {
+    public CommandSpec<LeaderCommand> reads(String name, int arity, String summary, LeaderCommand command) {
         return new CommandSpec<>(name, arity, this, List.of(CommandSpec.READONLY), 1, 1, 1, summary, command);
     }
 
     /** A command that may change one key, which is its first argument. */
-    CommandSpec<LeaderCommand> writes(String name, int arity, String summary, LeaderCommand command) {
+    public CommandSpec<LeaderCommand> writes(String name, int arity, String summary, LeaderCommand command) {
         return new CommandSpec<>(name, arity, this, List.of(CommandSpec.WRITE), 1, 1, 1, summary, command);
     }
 

@@ -1,0 +1,56 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Value;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The types of Redis values other than strings. Their order is part of the record format. */
+public enum CollectionType {
+    HASH("HSCAN"),
+    LIST("LRANGE on a smaller range"),
+    SET("SSCAN"),
+    ZSET("ZSCAN, or ZRANGE with LIMIT"),
+    STREAM("XRANGE with COUNT");
+
+    public static final List<CollectionType> ALL = List.of(values());
+
+    private final String label = name().toLowerCase(Locale.ROOT);
+    private final String contentType = "\0" + label;
+    private final String pagingCommand;
+
+    CollectionType(String pagingCommand) {
+        this.pagingCommand = pagingCommand;
+    }
+
+    /** Returns the type of a stored value; empty for a string. */
+    public static Optional<CollectionType> of(Value stored) {
+        return ofContentType(stored.contentType());
+    }
+
+    public static Optional<CollectionType> ofContentType(String contentType) {
+        if (!contentType.isEmpty() && contentType.charAt(0) == 0) {
+            for (CollectionType type : ALL) {
+                if (type.contentType.equals(contentType)) {
+                    return Optional.of(type);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The name that TYPE returns. */
+    public String label() {
+        return label;
+    }
+
+    /** The content type of the stored value. It starts with a control character, so no client can store it. */
+    public String contentType() {
+        return contentType;
+    }
+
+    /** How a client reads a large collection in parts. */
+    public String pagingCommand() {
+        return pagingCommand;
+    }
+}

@@ -1,0 +1,145 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * A map from fields to values in a {@link Tree}.
+ *
+ * <p>While it is small, it is searched linearly and keeps the order of insertion, as in Redis. From then on it is
+ * <em>hashed</em>: a key is the CRC32C of the field followed by the field. A hash is then a cursor that needs no state, and
+ * separators are short however long the fields are.
+ */
+public final class Dictionary {
+
+    private static final int HASH_BYTES = Integer.BYTES;
+
+    /** An upper bound of what an item takes in a page in addition to its field and value. */
+    private static final int ITEM_BYTES = 4;
+
+    /** @param cursor continues the scan; 0 at its end */
+    public record Scanned(long cursor, List<Item> items) {}
+
+    private final Tree tree;
+    private boolean isHashed;
+
+    Dictionary(Tree tree, boolean isHashed) {
+        this.tree = tree;
+        this.isHashed = isHashed;
+    }
+
+    boolean isHashed() {
+        return isHashed;
+    }
+
+    public long size() {
+        return tree.size();
+    }
+
+    public Optional<Bytes> get(Bytes field) {
+        if (isHashed) {
+            return tree.find(hashed(field));
+        }
+        int index = indexOf(field);
+        return index < 0 ? Optional.empty() : Optional.of(tree.root().value(index));
+    }
+
+    /** Adds or replaces a field; returns the previous value. */
+    public Optional<Bytes> put(Bytes field, Bytes value) {
+        if (!isHashed && !tree.staysInline((long) ITEM_BYTES + field.length() + value.length())) {
+            List<Item> items = tree.examine(0, size());
+            tree.removeRange(0, size());
+            items.forEach(item -> tree.put(hashed(item.key()), item.value()));
+            isHashed = true;
+        }
+        if (isHashed) {
+            return tree.put(hashed(field), value);
+        }
+        int index = indexOf(field);
+        if (index < 0) {
+            tree.insert(size(), new Item(field, value));
+            return Optional.empty();
+        }
+        Bytes before = tree.root().value(index);
+        tree.set(index, new Item(field, value));
+        return Optional.of(before);
+    }
+
+    /** Removes a field; returns its value. */
+    public Optional<Bytes> remove(Bytes field) {
+        if (isHashed) {
+            return tree.remove(hashed(field));
+        }
+        int index = indexOf(field);
+        if (index < 0) {
+            return Optional.empty();
+        }
+        Bytes before = tree.root().value(index);
+        tree.removeRange(index, index + 1L);
+        return Optional.of(before);
+    }
+
+    /** Returns fields and their values by position; see {@link Tree#range}. */
+    public List<Item> range(long from, long to) {
+        List<Item> items = tree.range(from, to);
+        if (isHashed) {
+            items.replaceAll(
+                    item -> new Item(item.key().slice(HASH_BYTES, item.key().length()), item.value()));
+        }
+        return items;
+    }
+
+    /** Removes fields by position. */
+    public void removeRange(long from, long to) {
+        tree.removeRange(from, to);
+    }
+
+    /**
+     * Returns about {@code count} fields; all of them unless it is hashed. A field that exists throughout a scan is
+     * returned exactly once.
+     *
+     * @param cursor unsigned; 0 at the start
+     */
+    public Scanned scan(long cursor, long count) {
+        if (!isHashed) {
+            return new Scanned(0, range(0, size()));
+        }
+        long from = rankOfHash(cursor);
+        if (count >= size() - from) {
+            return new Scanned(0, range(from, size()));
+        }
+        long next = Integer.toUnsignedLong(
+                        tree.get(from + count - 1).key().asBuffer().getInt())
+                + 1;
+        long to = rankOfHash(next);
+        return new Scanned(to == size() ? 0 : next, range(from, to));
+    }
+
+    private long rankOfHash(long hash) {
+        return hash >>> Integer.SIZE != 0
+                ? size()
+                : tree.rank(new Packing(HASH_BYTES).bigEndian(hash, HASH_BYTES).toBytes());
+    }
+
+    private int indexOf(Bytes field) {
+        byte[] sought = field.toArray();
+        Page page = tree.root();
+        for (int index = 0; index < page.entries(); index++) {
+            if (page.compare(index, sought) == 0) {
+                return index;
+            }
+        }
+        return -1;
+    }
+
+    private static Bytes hashed(Bytes field) {
+        CRC32C hash = new CRC32C();
+        hash.update(field.toArray());
+        return new Packing(HASH_BYTES + field.length())
+                .bigEndian(hash.getValue(), HASH_BYTES)
+                .raw(field)
+                .toBytes();
+    }
+}

@@ -1,0 +1,85 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Builds and parses the byte strings in pages. A varint is unsigned LEB128, and a string is preceded by its length. */
+public final class Packing {
+
+    private byte[] data;
+    private int size;
+
+    public Packing(int expectedBytes) {
+        data = new byte[expectedBytes];
+    }
+
+    public Packing varint(long number) {
+        reserve(Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7));
+        long left = number;
+        for (; (left & ~0x7FL) != 0; left >>>= 7) {
+            data[size++] = (byte) (left | 0x80);
+        }
+        data[size++] = (byte) left;
+        return this;
+    }
+
+    /** Appends the low bytes of a number, most significant first, so that keys sort by it. */
+    public Packing bigEndian(long number, int bytes) {
+        reserve(bytes);
+        for (int index = bytes - 1; index >= 0; index--) {
+            data[size++] = (byte) (number >>> (Byte.SIZE * index));
+        }
+        return this;
+    }
+
+    public Packing string(Bytes bytes) {
+        return varint(bytes.length()).raw(bytes);
+    }
+
+    public Packing raw(Bytes bytes) {
+        reserve(bytes.length());
+        bytes.copyTo(data, size);
+        size += bytes.length();
+        return this;
+    }
+
+    Packing raw(byte[] source, int from, int to) {
+        reserve(to - from);
+        System.arraycopy(source, from, data, size, to - from);
+        size += to - from;
+        return this;
+    }
+
+    private void reserve(int bytes) {
+        if (size + bytes > data.length) {
+            data = Arrays.copyOf(data, Math.max(2 * data.length, size + bytes));
+        }
+    }
+
+    /** Returns the result. Nothing may be appended afterwards. */
+    public Bytes toBytes() {
+        return Bytes.wrap(toArray());
+    }
+
+    byte[] toArray() {
+        return size == data.length ? data : Arrays.copyOf(data, size);
+    }
+
+    public static long readVarint(ByteBuffer from) {
+        long number = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = from.get();
+            number |= (next & 0x7FL) << shift;
+            if (next >= 0) {
+                return number;
+            }
+        }
+    }
+
+    public static Bytes readString(ByteBuffer from) {
+        byte[] bytes = new byte[Math.toIntExact(readVarint(from))];
+        from.get(bytes);
+        return Bytes.wrap(bytes);
+    }
+}

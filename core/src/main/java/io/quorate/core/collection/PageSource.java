@@ -1,0 +1,16 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/** Supplies the stored pages of collections, and decides how much a command may read. */
+public interface PageSource {
+
+    /** Returns a page's content; null if it is not available now, or if the caller has read too much. */
+    @Nullable Bytes read(CollectionType type, Bytes pageKey);
+
+    /** Counts elements that are about to be returned; returns whether the caller may have them. */
+    default boolean admit(CollectionType type, long items) {
+        return true;
+    }
+}

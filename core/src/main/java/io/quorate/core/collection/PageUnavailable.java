@@ -1,0 +1,32 @@
+package io.quorate.core.collection;
+
+import java.util.function.Consumer;
+
+/**
+ * Unwinds a command that needs more than its {@link PageSource} supplies. The source knows why. A tree operation that
+ * throws it has changed nothing.
+ */
+public final class PageUnavailable extends RuntimeException {
+
+    PageUnavailable() {
+        super(null, null, false, false);
+    }
+
+    /**
+     * Runs the action for every element, and throws only at the end. The source then learns of all missing pages at once,
+     * and the command need not run again for each of them.
+     */
+    public static <T> void forEach(Iterable<T> elements, Consumer<T> action) {
+        PageUnavailable unavailable = null;
+        for (T element : elements) {
+            try {
+                action.accept(element);
+            } catch (PageUnavailable missed) {
+                unavailable = missed;
+            }
+        }
+        if (unavailable != null) {
+            throw unavailable;
+        }
+    }
+}

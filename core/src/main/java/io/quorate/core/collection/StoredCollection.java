@@ -1,0 +1,165 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Value;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A collection that one command has opened. Its changes are private until it is {@linkplain #save saved}.
+ *
+ * <p>The value of a collection's key has the content type of its {@link CollectionType}, and this layout:
+ * <pre>
+ * value = version:u8 id:string nextPage:varint length:varint isHashed:u8 header:string primary:string secondary:string
+ * </pre>
+ *
+ * <p>The last two are the root {@link Page}s. The ID prefixes the keys of all other pages, and is empty if there are none.
+ * So a small collection is one record, and renaming or deleting any collection touches only that record.
+ */
+public final class StoredCollection {
+
+    /** The content type of the value that stands for a collection in reads, listings and watches. */
+    public static final String SUMMARY_TYPE = "application/vnd.quorate.collection+json";
+
+    private static final int VERSION = 1;
+
+    /** The size up to which a hash or set has no pages. Most are records of some fields, which are used together. */
+    private static final int INLINE_RECORD_BYTES = 1_024;
+
+    private final CollectionType type;
+    private final PageBuffer pages;
+    private final Tree primary;
+    private final Tree secondary;
+    private final Dictionary dictionary;
+    private Bytes header;
+
+    /** Creates an empty collection. */
+    public StoredCollection(CollectionType type, PageSource source) {
+        this(type, new PageBuffer(type, source, Bytes.EMPTY, 0), false, Bytes.EMPTY, Page.EMPTY, Page.EMPTY);
+    }
+
+    private StoredCollection(
+            CollectionType type, PageBuffer pages, boolean isHashed, Bytes header, Page first, Page second) {
+        boolean isRecord = type == CollectionType.HASH || type == CollectionType.SET;
+        this.type = type;
+        this.pages = pages;
+        this.header = header;
+        this.primary = new Tree(pages, first, isRecord ? INLINE_RECORD_BYTES : Tree.LEAF_BYTES);
+        this.secondary = new Tree(pages, second, Tree.LEAF_BYTES);
+        this.dictionary = new Dictionary(isRecord ? primary : secondary, isHashed);
+    }
+
+    /** @param stored the value of a collection's key */
+    public static StoredCollection open(Value stored, PageSource source) {
+        CollectionType type = CollectionType.of(stored).orElseThrow();
+        ByteBuffer from = afterVersion(stored);
+        PageBuffer pages = new PageBuffer(type, source, Packing.readString(from), Packing.readVarint(from));
+        Packing.readVarint(from);
+        return new StoredCollection(
+                type,
+                pages,
+                from.get() != 0,
+                Packing.readString(from),
+                new Page(Packing.readString(from)),
+                new Page(Packing.readString(from)));
+    }
+
+    private static ByteBuffer afterVersion(Value stored) {
+        ByteBuffer from = stored.bytes().asBuffer();
+        int version = from.get();
+        if (version != VERSION) {
+            throw new IllegalStateException("a collection has the unknown format version " + version);
+        }
+        return from;
+    }
+
+    /** Returns the ID of the pages that a stored value owns; empty if it owns none, or is no collection. */
+    public static Bytes idOf(Value stored) {
+        return CollectionType.of(stored).isEmpty() ? Bytes.EMPTY : Packing.readString(afterVersion(stored));
+    }
+
+    /** Returns a stored record as clients see it: the value of a collection is replaced by its type and length. */
+    public static Record summarize(Record stored) {
+        Optional<CollectionType> type = CollectionType.of(stored.value());
+        if (type.isEmpty()) {
+            return stored;
+        }
+        ByteBuffer from = afterVersion(stored.value());
+        Packing.readString(from);
+        Packing.readVarint(from);
+        String summary = "{\"type\":\"" + type.get().label() + "\",\"length\":" + Packing.readVarint(from) + "}";
+        return new Record(
+                Value.raw(Bytes.utf8(summary), SUMMARY_TYPE),
+                stored.revision(),
+                stored.modifiedMillis(),
+                stored.expiresMillis(),
+                stored.origin());
+    }
+
+    public CollectionType type() {
+        return type;
+    }
+
+    /** The number of elements. */
+    public long length() {
+        return primary.size();
+    }
+
+    /** The elements of a list by position, of a sorted set by score, or of a stream by ID. */
+    public Tree primary() {
+        return primary;
+    }
+
+    /** The consumer groups of a stream. */
+    public Tree secondary() {
+        return secondary;
+    }
+
+    /** The fields of a hash, the members of a set, or the members of a sorted set with their scores. */
+    public Dictionary dictionary() {
+        return dictionary;
+    }
+
+    /** A few bytes that the type defines; empty at first. */
+    public Bytes header() {
+        return header;
+    }
+
+    public void header(Bytes newHeader) {
+        header = newHeader;
+    }
+
+    public boolean hasPages() {
+        return !primary.root().isLeaf() || !secondary.root().isLeaf();
+    }
+
+    /** Reads all pages, so that {@link #save} stores a copy under a new ID. */
+    public void detach() {
+        primary.range(0, primary.size());
+        secondary.examine(0, secondary.size());
+        pages.detach();
+    }
+
+    /**
+     * Returns the value of the collection's key.
+     *
+     * @param newId called if the collection needs an ID
+     */
+    public Value save(Supplier<Bytes> newId, PageSink sink) {
+        pages.save(hasPages() ? (pages.id().isEmpty() ? newId.get() : pages.id()) : Bytes.EMPTY, sink);
+        Bytes first = primary.root().content();
+        Bytes second = secondary.root().content();
+        Packing packing = new Packing(64 + header.length() + first.length() + second.length())
+                .varint(VERSION)
+                .string(pages.id())
+                .varint(pages.nextNumber())
+                .varint(length())
+                .varint(dictionary.isHashed() ? 1 : 0)
+                .string(header)
+                .string(first)
+                .string(second);
+        return Value.raw(packing.toBytes(), type.contentType());
+    }
+}

@@ -1,0 +1,336 @@
+package io.quorate.core.collection;
+
+import io.quorate.api.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A counted B+tree: a sequence of items in which both a position and a key are found in logarithmic time. The methods
+ * that take a key require the keys to be distinct and ascending; a list uses only positions.
+ *
+ * <p>An item of any size is stored in a leaf, so a large one has a leaf of its own. Every operation reads the pages that
+ * it needs before it changes any, and may throw {@link PageUnavailable}.
+ */
+public final class Tree {
+
+    /** A larger page is split, if it has enough entries. Every change logs a page of each level, so pages are small. */
+    static final int LEAF_BYTES = 512;
+
+    private static final int INTERIOR_BYTES = 256;
+
+    /** A page below this fraction of its size is merged with a neighbor, if they fit into one. */
+    private static final int MIN_FILL_DIVISOR = 4;
+
+    /** Where an item was added. A tree that grows at one end leaves full pages behind. */
+    private enum Growth {
+        START,
+        MIDDLE,
+        END
+    }
+
+    /** @param value null if the key is absent */
+    private record Location(long rank, @Nullable Bytes value) {}
+
+    /** @param key guides the descent if it is not null, because a position may lie between two leaves */
+    private record Edit(@Nullable Bytes key, int removed, Item item, Growth growth) {}
+
+    private record Piece(Bytes separator, Page page) {}
+
+    private final PageBuffer pages;
+    private final int inlineBytes;
+    private Page root;
+    private long size;
+
+    /** @param inlineBytes the size up to which a root that is a leaf is not split */
+    Tree(PageBuffer pages, Page root, int inlineBytes) {
+        this.pages = pages;
+        this.root = root;
+        this.inlineBytes = inlineBytes;
+        this.size = root.count();
+    }
+
+    Page root() {
+        return root;
+    }
+
+    /** Whether the root is a leaf, and would still be with that many more bytes. */
+    boolean staysInline(long moreBytes) {
+        return root.isLeaf() && root.bytes() + moreBytes <= inlineBytes;
+    }
+
+    public long size() {
+        return size;
+    }
+
+    public Item get(long position) {
+        Objects.checkIndex(position, size);
+        return examine(position, position + 1).getFirst();
+    }
+
+    /** Returns the items from {@code from} to {@code to}, exclusive. They count toward the limit of returned elements. */
+    public List<Item> range(long from, long to) {
+        pages.admit(to - from);
+        return examine(from, to);
+    }
+
+    /** Like {@link #range}, for items that are only searched. */
+    public List<Item> examine(long from, long to) {
+        Objects.checkFromToIndex(from, to, size);
+        List<Item> items = new ArrayList<>();
+        if (from < to && !collect(root, from, to, items)) {
+            throw new PageUnavailable();
+        }
+        return items;
+    }
+
+    /** Returns false if a page is missing. It goes on after that, so that the source learns of the others. */
+    private boolean collect(Page page, long from, long to, List<Item> items) {
+        if (page.isLeaf()) {
+            for (int index = (int) Math.max(0, from); index < Math.min(to, page.entries()); index++) {
+                items.add(new Item(page.key(index), page.value(index)));
+            }
+            return true;
+        }
+        boolean isComplete = true;
+        long start = 0;
+        for (int index = 0; index < page.entries() && start < to; index++) {
+            long end = start + page.count(index);
+            if (end > from) {
+                Page child = pages.tryRead(page.child(index));
+                isComplete &= child != null && collect(child, from - start, to - start, items);
+            }
+            start = end;
+        }
+        return isComplete;
+    }
+
+    /** Returns the number of items whose keys are less than this one. */
+    public long rank(Bytes key) {
+        return locate(key.toArray()).rank();
+    }
+
+    public Optional<Bytes> find(Bytes key) {
+        return Optional.ofNullable(locate(key.toArray()).value());
+    }
+
+    private Location locate(byte[] key) {
+        long rank = 0;
+        for (Page page = root; ; ) {
+            int index = page.search(key);
+            rank += page.countBefore(index);
+            if (page.isLeaf()) {
+                boolean isFound = index < page.entries() && page.compare(index, key) == 0;
+                return new Location(rank, isFound ? page.value(index) : null);
+            }
+            page = pages.read(page.child(index));
+        }
+    }
+
+    /** Adds or replaces an item; returns the previous value. */
+    public Optional<Bytes> put(Bytes key, Bytes value) {
+        Location at = locate(key.toArray());
+        if (at.value() == null || !value.equals(at.value())) {
+            edit(at.rank(), key, at.value() == null ? 0 : 1, new Item(key, value));
+        }
+        return Optional.ofNullable(at.value());
+    }
+
+    /** Inserts an item before the one at a position. Only for trees that are not ordered by key. */
+    public void insert(long position, Item item) {
+        Objects.checkIndex(position, size + 1);
+        edit(position, null, 0, item);
+    }
+
+    /** Replaces the item at a position. In a tree that is ordered by key, the key must stay the same. */
+    public void set(long position, Item item) {
+        Objects.checkIndex(position, size);
+        edit(position, null, 1, item);
+    }
+
+    private void edit(long position, @Nullable Bytes key, int removed, Item item) {
+        Growth growth = position + removed == size ? Growth.END : position == 0 ? Growth.START : Growth.MIDDLE;
+        root = edit(root, position, new Edit(key, removed, item, growth));
+        size += 1 - removed;
+        while (root.bytes() > (root.isLeaf() ? inlineBytes : INTERIOR_BYTES) && canSplit(root)) {
+            List<Item> children = split(Bytes.EMPTY, root, growth).stream()
+                    .map(piece -> reference(piece.separator(), pages.add(piece.page()), piece.page()))
+                    .toList();
+            root = Page.ofHeight(root.height() + 1).splice(0, 0, children);
+        }
+    }
+
+    /** Returns the changed page, which its parent splits if necessary. */
+    private Page edit(Page page, long position, Edit edit) {
+        if (page.isLeaf()) {
+            return page.splice((int) position, (int) position + edit.removed(), List.of(edit.item()));
+        }
+        int index = edit.key() == null
+                ? page.childAt(position)
+                : page.search(edit.key().toArray());
+        long number = page.child(index);
+        Page before = pages.read(number);
+        Page after = edit(before, position - page.countBefore(index), edit);
+        if (after == before) {
+            return page;
+        }
+        List<Piece> pieces = split(page.key(index), after, edit.growth());
+        if (pieces.size() == 1 && edit.removed() == 1) {
+            pages.write(number, after);
+            return page;
+        }
+        int heir = edit.growth() == Growth.START ? pieces.size() - 1 : 0;
+        if (!pieces.get(heir).page().content().equals(before.content())) {
+            pages.write(number, pieces.get(heir).page());
+        }
+        List<Item> children = new ArrayList<>(pieces.size());
+        for (Piece piece : pieces) {
+            long pieceNumber = children.size() == heir ? number : pages.add(piece.page());
+            children.add(reference(piece.separator(), pieceNumber, piece.page()));
+        }
+        return page.splice(index, index + 1, children);
+    }
+
+    private static Item reference(Bytes separator, long number, Page page) {
+        return Page.reference(separator, number, page.count());
+    }
+
+    private static int maxBytes(Page page) {
+        return page.isLeaf() ? LEAF_BYTES : INTERIOR_BYTES;
+    }
+
+    private static int minEntries(Page page) {
+        return page.isLeaf() ? 1 : 2;
+    }
+
+    private static boolean canSplit(Page page) {
+        return page.entries() >= 2 * minEntries(page);
+    }
+
+    private static List<Piece> split(Bytes separator, Page page, Growth growth) {
+        if (page.bytes() <= maxBytes(page) || !canSplit(page)) {
+            return List.of(new Piece(separator, page));
+        }
+        int wanted = switch (growth) {
+            case START -> 0;
+            case MIDDLE -> page.middle();
+            case END -> page.entries();
+        };
+        int cut = Math.clamp(wanted, minEntries(page), page.entries() - minEntries(page));
+        Page right = page.slice(cut, page.entries());
+        List<Piece> pieces = new ArrayList<>(split(separator, page.slice(0, cut), Growth.MIDDLE));
+        pieces.addAll(
+                page.isLeaf()
+                        ? split(shortestSeparator(page.key(cut - 1), page.key(cut)), right, Growth.MIDDLE)
+                        : split(page.key(cut), right.withFirstKey(Bytes.EMPTY), Growth.MIDDLE));
+        return pieces;
+    }
+
+    private static Bytes shortestSeparator(Bytes below, Bytes above) {
+        int common = below.asBuffer().mismatch(above.asBuffer());
+        return above.slice(0, Math.min(above.length(), common + 1));
+    }
+
+    /** Removes an item; returns its value. */
+    public Optional<Bytes> remove(Bytes key) {
+        Location at = locate(key.toArray());
+        if (at.value() != null) {
+            removeRange(at.rank(), at.rank() + 1);
+        }
+        return Optional.ofNullable(at.value());
+    }
+
+    /** Removes the items from {@code from} to {@code to}, exclusive. Leaves that lie wholly inside are not read. */
+    public void removeRange(long from, long to) {
+        Objects.checkFromToIndex(from, to, size);
+        if (from == to) {
+            return;
+        }
+        if (!readForRemoval(root, from, to)) {
+            throw new PageUnavailable();
+        }
+        root = cut(root, from, to);
+        size -= to - from;
+        if (size == 0) {
+            root = Page.EMPTY;
+        }
+        while (!root.isLeaf() && root.entries() == 1) {
+            Page only = pages.tryRead(root.child(0));
+            if (only == null) {
+                return;
+            }
+            pages.free(root.child(0));
+            root = only;
+        }
+    }
+
+    private boolean readForRemoval(Page page, long from, long to) {
+        boolean isComplete = true;
+        long start = 0;
+        for (int index = 0; !page.isLeaf() && index < page.entries() && start < to; index++) {
+            long end = start + page.count(index);
+            if (end > from && (page.height() > 1 || start < from || end > to)) {
+                Page child = pages.tryRead(page.child(index));
+                isComplete &= child != null && readForRemoval(child, from - start, to - start);
+            }
+            start = end;
+        }
+        return isComplete;
+    }
+
+    private Page cut(Page page, long from, long to) {
+        if (page.isLeaf()) {
+            return page.splice((int) Math.max(0, from), (int) Math.min(to, page.entries()), List.of());
+        }
+        int first = page.childAt(Math.max(0, from));
+        int index = first;
+        List<Item> remaining = new ArrayList<>(2);
+        for (long start = page.countBefore(first); index < page.entries() && start < to; index++) {
+            long number = page.child(index);
+            long end = start + page.count(index);
+            if (start >= from && end <= to) {
+                free(number, page.height() - 1);
+            } else {
+                Page child = cut(pages.read(number), from - start, to - start);
+                pages.write(number, child);
+                remaining.add(reference(page.key(index), number, child));
+            }
+            start = end;
+        }
+        Page result = page.splice(first, index, remaining);
+        for (int changed = first + remaining.size() - 1; changed >= first; changed--) {
+            result = mergeIfSmall(result, changed);
+        }
+        return result;
+    }
+
+    private void free(long number, int height) {
+        if (height > 0) {
+            Page page = pages.read(number);
+            IntStream.range(0, page.entries()).forEach(index -> free(page.child(index), height - 1));
+        }
+        pages.free(number);
+    }
+
+    /** Merging is optional, so it is skipped if the neighbor is not available. */
+    private Page mergeIfSmall(Page parent, int index) {
+        Page child = pages.tryRead(parent.child(index));
+        if (child == null || child.bytes() >= maxBytes(child) / MIN_FILL_DIVISOR) {
+            return parent;
+        }
+        for (int left = Math.max(0, index - 1); left <= index && left + 1 < parent.entries(); left++) {
+            Page one = pages.tryRead(parent.child(left));
+            Page other = pages.tryRead(parent.child(left + 1));
+            if (one != null && other != null && one.bytes() + other.bytes() <= maxBytes(one)) {
+                Page merged = one.concat(other.isLeaf() ? other : other.withFirstKey(parent.key(left + 1)));
+                pages.write(parent.child(left), merged);
+                pages.free(parent.child(left + 1));
+                return parent.splice(left, left + 2, List.of(reference(parent.key(left), parent.child(left), merged)));
+            }
+        }
+        return parent;
+    }
+}

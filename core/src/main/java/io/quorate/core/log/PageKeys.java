@@ -1,0 +1,60 @@
+package io.quorate.core.log;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import java.nio.ByteBuffer;
+
+/**
+ * The keys of {@link Space#PAGES}.
+ * <pre>
+ * id   = databasePrefix term:number index:number serial:number 0x00
+ * page = id page:number 0x01
+ * </pre>
+ *
+ * <p>A number is its length in bytes, then those bytes, most significant first. The prefix of the collection's Redis
+ * database lets one {@link Change.Clear} cover keys and pages alike. An ID is never used twice in a partition, and no
+ * record is stored under it: removing an ID removes all its pages.
+ */
+public final class PageKeys {
+
+    private static final int MAX_NUMBER_BYTES = 1 + Long.BYTES;
+    private static final byte ID = 0;
+    private static final byte PAGE = 1;
+
+    private PageKeys() {}
+
+    /** @param serial distinguishes the IDs that a leader creates while the same entry is open */
+    public static Bytes id(Bytes databasePrefix, Revision open, long serial) {
+        return key(databasePrefix, ID, open.term(), open.index(), serial);
+    }
+
+    public static Bytes page(Bytes id, long number) {
+        return key(id, PAGE, number);
+    }
+
+    private static Bytes key(Bytes prefix, byte end, long... numbers) {
+        ByteBuffer key = ByteBuffer.allocate(prefix.length() + numbers.length * MAX_NUMBER_BYTES + 1);
+        prefix.putTo(key);
+        for (long number : numbers) {
+            int bytes = Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number), Byte.SIZE);
+            key.put((byte) bytes);
+            for (int index = bytes - 1; index >= 0; index--) {
+                key.put((byte) (number >>> (Byte.SIZE * index)));
+            }
+        }
+        key.put(end);
+        return Bytes.copyOf(key.array(), 0, key.position());
+    }
+
+    /** Whether a key in a space is an ID, whose removal drops a collection. It sorts directly before its pages. */
+    public static boolean isId(Space space, Bytes key) {
+        return space == Space.PAGES && key.at(key.length() - 1) == ID;
+    }
+
+    /** Returns the least key after the pages of an ID. */
+    public static Bytes end(Bytes id) {
+        byte[] end = id.toArray();
+        end[end.length - 1] = ID + 1;
+        return Bytes.wrap(end);
+    }
+}
