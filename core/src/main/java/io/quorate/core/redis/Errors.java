@@ -60,6 +60,12 @@ public final class Errors {
         return new CommandException("WRONGTYPE Operation against a key holding the wrong kind of value");
     }
 
+    public static void checkLength(Bytes value, int maxValueBytes) throws CommandException {
+        if (value.length() > maxValueBytes) {
+            throw new CommandException("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
+        }
+    }
+
     public static CommandException notAnInteger() {
         return new CommandException(NOT_AN_INTEGER);
     }

@@ -2,6 +2,7 @@ package io.quorate.core.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.NUMBER;
 
+import io.quorate.core.redis.Numbers;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
@@ -12,22 +13,11 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
 /** Increment and decrement commands. */
 final class NumberCommands {
-    private static final int MAX_NUMBER_BYTES = 400;
-    /** The most digits before the point, as many as a double can have. */
-    private static final int MAX_DIGITS = 309;
-
-    /** The number of decimal places, as in Redis. */
-    private static final int DECIMALS = 17;
-
-    private static final String INFINITE = "ERR increment would produce NaN or Infinity";
 
     private NumberCommands() {}
 
@@ -70,10 +60,7 @@ final class NumberCommands {
         long number = before.map(value -> Arguments.number(value.bytes()))
                 .orElse(Optional.of(0L))
                 .orElseThrow(Errors::notAnInteger);
-        long sum = number + amount;
-        if (((number ^ sum) & (amount ^ sum)) < 0) {
-            throw new CommandException(Errors.WOULD_OVERFLOW);
-        }
+        long sum = Numbers.add(number, amount);
         if (before.isEmpty()) {
             keyspace.put(key, Value.json("0"), Lifetime.FOREVER);
         }
@@ -83,47 +70,8 @@ final class NumberCommands {
 
     private static Reply addDecimal(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes before = keyspace.value(arguments.at(1)).map(Value::bytes).orElseGet(() -> Bytes.utf8("0"));
-        BigDecimal sum = BigDecimal.ZERO;
-        boolean infinite = false;
-        for (Bytes operand : List.of(before, arguments.at(2))) {
-            if (isInfinite(operand)) {
-                infinite = true;
-            } else {
-                sum = sum.add(decimal(operand).orElseThrow(() -> new CommandException(Errors.NOT_A_FLOAT)));
-            }
-        }
-        sum = sum.setScale(DECIMALS, RoundingMode.HALF_EVEN);
-        if (infinite || !isInRange(sum)) {
-            throw new CommandException(INFINITE);
-        }
-        Bytes written = Bytes.utf8(written(sum));
-        Values.update(keyspace, arguments.at(1), written, "incrbyfloat");
-        return new Reply.Bulk(written);
-    }
-
-    private static boolean isInfinite(Bytes given) {
-        return given.length() <= "-INFINITY".length() && Arguments.word(given).matches("[+-]?INF(INITY)?");
-    }
-
-    private static String written(BigDecimal sum) {
-        return sum.signum() == 0 ? "0" : sum.stripTrailingZeros().toPlainString();
-    }
-
-    /** Parses a decimal; empty if it is malformed or has too many digits. */
-    private static Optional<BigDecimal> decimal(Bytes given) {
-        if (given.isEmpty() || given.length() > MAX_NUMBER_BYTES) {
-            return Optional.empty();
-        }
-        try {
-            BigDecimal number = new BigDecimal(new String(given.toArray(), StandardCharsets.ISO_8859_1));
-            boolean fits = Math.abs((long) number.scale()) <= MAX_NUMBER_BYTES && isInRange(number);
-            return fits ? Optional.of(number) : Optional.empty();
-        } catch (NumberFormatException notOne) {
-            return Optional.empty();
-        }
-    }
-
-    private static boolean isInRange(BigDecimal number) {
-        return (long) number.precision() - number.scale() <= MAX_DIGITS;
+        Bytes sum = Numbers.addDecimals(before, arguments.at(2));
+        Values.update(keyspace, arguments.at(1), sum, "incrbyfloat");
+        return new Reply.Bulk(sum);
     }
 }

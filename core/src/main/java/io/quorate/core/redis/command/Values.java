@@ -16,7 +16,7 @@ public final class Values {
     private Values() {}
 
     static Value parse(Bytes bytes, Keyspace keyspace) throws CommandException {
-        checkLength(bytes, keyspace.context().maxValueBytes());
+        Errors.checkLength(bytes, keyspace.context().maxValueBytes());
         return Value.raw(bytes, Value.OCTET_STREAM);
     }
 
@@ -26,13 +26,7 @@ public final class Values {
             throw Errors.arity(arguments.name());
         }
         for (int index = 2; index < arguments.count(); index += 2) {
-            checkLength(arguments.at(index), maxValueBytes);
-        }
-    }
-
-    private static void checkLength(Bytes value, int maxValueBytes) throws CommandException {
-        if (value.length() > maxValueBytes) {
-            throw new CommandException("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
+            Errors.checkLength(arguments.at(index), maxValueBytes);
         }
     }
 

@@ -1,0 +1,100 @@
+package io.quorate.core.redis.collection;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.Dictionary;
+import io.quorate.core.collection.Item;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/**
+ * The arguments of HRANDFIELD, SRANDMEMBER and ZRANDMEMBER, and their choice of elements.
+ *
+ * @param count negative if an element may be picked more than once
+ */
+record RandomPicks(long count, boolean withValues) {
+
+    /**
+     * The command that replies with one element or, given a count, with an array.
+     *
+     * @param option the keyword that adds the values; empty if there are none
+     * @param value converts a value of the dictionary
+     */
+    static LeaderCommand command(CollectionType type, Optional<String> option, Function<Bytes, Reply> value) {
+        return (arguments, keyspace) -> {
+            RandomPicks picks = of(arguments, option);
+            List<Item> items = pick(keyspace.collectionOrEmpty(arguments.at(1), type), picks.count(), keyspace);
+            if (arguments.count() == 2) {
+                return Elements.bulkOrNull(items.stream().findFirst().map(Item::key));
+            }
+            return picks.withValues()
+                    ? new Reply.Tuples(items.stream()
+                            .map(item -> Map.<Reply, Reply>entry(new Reply.Bulk(item.key()), value.apply(item.value())))
+                            .toList())
+                    : new Reply.Array(Elements.bulks(items, Item::key));
+        };
+    }
+
+    private static RandomPicks of(Arguments arguments, Optional<String> option) throws CommandException {
+        boolean withValues = arguments.count() > 3;
+        if (withValues && option.isEmpty()) {
+            throw Errors.syntax();
+        }
+        long count = arguments.count() == 2 ? 1 : Elements.signed(arguments, 2);
+        if (withValues && (arguments.count() > 4 || !option.equals(Optional.of(arguments.word(3))))) {
+            throw Errors.syntax();
+        }
+        if (withValues && Math.abs(count) > Long.MAX_VALUE / 2) {
+            throw new CommandException("ERR value is out of range");
+        }
+        return new RandomPicks(count, withValues);
+    }
+
+    /** Returns items of the collection's dictionary, each with the same probability. */
+    static List<Item> pick(StoredCollection collection, long count, Keyspace keyspace) {
+        Dictionary dictionary = collection.dictionary();
+        long size = dictionary.size();
+        if (size == 0 || count >= size) {
+            return dictionary.range(0, size);
+        }
+        int picks = (int) Math.min(Math.abs(count), Budget.MAX_ELEMENTS + 1L);
+        SplittableRandom random = new SplittableRandom(keyspace.context().environment().randomSeed());
+        Collection<Long> positions =
+                count < 0 ? random.longs(picks, 0, size).boxed().toList() : distinct(picks, size, random);
+        Map<Long, Item> read = new HashMap<>();
+        List<Item> items = Elements.map(
+                positions,
+                position -> read.computeIfAbsent(position, _ -> dictionary.range(position, position + 1).getFirst()));
+        keyspace.collectionPages().admit(collection.type(), (long) picks - read.size());
+        if (items.stream().mapToLong(item -> (long) item.key().length() + item.value().length()).sum() > Budget.MAX_READ_BYTES) {
+            keyspace.budget().exceed(Budget.READS_TOO_MUCH);
+        }
+        return keyspace.budget().isExceeded() ? List.of() : items;
+    }
+
+    /** Floyd's algorithm; see Bentley and Floyd, "A sample of brilliance", CACM 30(9), 1987. */
+    private static Set<Long> distinct(int picks, long size, SplittableRandom random) {
+        Set<Long> positions = new LinkedHashSet<>();
+        for (long last = size - picks; last < size; last++) {
+            if (!positions.add(random.nextLong(last + 1))) {
+                positions.add(last);
+            }
+        }
+        return positions;
+    }
+}
