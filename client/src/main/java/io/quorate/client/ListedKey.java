@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import java.util.Optional;
@@ -18,8 +19,13 @@ import java.util.OptionalLong;
  * <p>Immutable and thread-safe.
  *
  * @param key the key
- * @param value empty if the listing does not include values
+ * @param value empty if the listing does not include values; for a collection, always its summary
  * @param revision the key's revision
  * @param expiresMillis the expiry time by the cluster's clock, in milliseconds since 1970; empty without a TTL
  */
-public record ListedKey(Bytes key, Optional<Value> value, Revision revision, OptionalLong expiresMillis) {}
+public record ListedKey(Bytes key, Optional<Value> value, Revision revision, OptionalLong expiresMillis) {
+    /** Returns the type and length of a Redis collection; empty for any other key. */
+    public Optional<CollectionSummary> collection() {
+        return value.flatMap(CollectionSummary::of);
+    }
+}

@@ -1,6 +1,7 @@
 package io.quorate.client.json;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
@@ -32,12 +33,20 @@ public record RequiredMembers(Json json) {
         return Revision.parse(text("revision")).orElseThrow(MissingException::new);
     }
 
-    /** Returns the value, if present. A raw value has a content type. */
+    /** Returns the value, if present. A raw value has a content type, and that of a collection is its summary. */
     public Optional<Value> value() throws MissingException {
+        Optional<Json> collection = json.member("collection");
+        if (collection.isPresent()) {
+            return Optional.of(new RequiredMembers(collection.get()).summary().toValue());
+        }
         return bytes("value")
                 .map(bytes -> json.text("contentType")
                         .map(type -> Value.raw(bytes, type))
                         .orElseGet(() -> new Value(bytes, "", ValueForm.JSON)));
+    }
+
+    public CollectionSummary summary() throws MissingException {
+        return new CollectionSummary(text("type"), number("length"));
     }
 
     /** Returns the bytes of {@code name}, or the decoded bytes of {@code <name>Base64}. */

@@ -1,6 +1,7 @@
 package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import java.nio.ByteBuffer;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
 public final class StoredCollection {
 
     /** The content type of the value that stands for a collection in reads, listings and watches. */
-    public static final String SUMMARY_TYPE = "application/vnd.quorate.collection+json";
+    public static final String SUMMARY_TYPE = CollectionSummary.CONTENT_TYPE;
 
     private static final int VERSION = 1;
 
@@ -89,9 +90,8 @@ public final class StoredCollection {
         ByteBuffer from = afterVersion(stored.value());
         Packing.readString(from);
         Packing.readVarint(from);
-        String summary = "{\"type\":\"" + type.get().label() + "\",\"length\":" + Packing.readVarint(from) + "}";
         return new Record(
-                Value.raw(Bytes.utf8(summary), SUMMARY_TYPE),
+                new CollectionSummary(type.get().label(), Packing.readVarint(from)).toValue(),
                 stored.revision(),
                 stored.modifiedMillis(),
                 stored.expiresMillis(),

@@ -8,6 +8,7 @@ import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.Terminal;
 import io.quorate.client.ReadResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -102,12 +103,18 @@ public final class KeyCommands {
             Optional<String> cursor = Optional.empty();
             do {
                 JsonNode page = page(client, cursor);
-                page.path(worker == null ? "items" : "keys")
-                        .valueStream()
-                        .map(Keys::key)
-                        .forEach(key -> out.print(shown(key), Map.of("key", key)));
+                page.path(worker == null ? "items" : "keys").forEach(listed -> print(listed, out));
                 cursor = Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
             } while (cursor.isPresent() && !out.isClosed());
+        }
+
+        /** In text, only a terminal receives the summary of a collection, because scripts expect only keys. */
+        private static void print(JsonNode listed, Output out) {
+            JsonNode summary = listed.path("collection");
+            JsonNode key = key(listed);
+            Map<String, Object> json = new LinkedHashMap<>(Map.of("key", key));
+            summary.asOptional().ifPresent(present -> json.put("collection", present));
+            out.print(shown(key) + (summary.isObject() && Terminal.isStdout() ? "\t" + summary : ""), json);
         }
 
         /**

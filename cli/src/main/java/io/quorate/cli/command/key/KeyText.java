@@ -1,6 +1,7 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import java.util.Base64;
@@ -41,6 +42,7 @@ public final class KeyText {
         if (value.form() == ValueForm.RAW) {
             json.put("contentType", value.contentType());
         }
+        CollectionSummary.of(value).ifPresent(summary -> json.put("collection", summary));
     }
 
     /** Adds the bytes as a string, or as {@code <name>Base64} if they are not UTF-8. */

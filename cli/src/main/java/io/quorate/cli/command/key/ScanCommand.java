@@ -7,6 +7,7 @@ import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.Terminal;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.ListingEndedException;
@@ -135,9 +136,11 @@ public final class ScanCommand extends KeyClientCommand {
         out.note("Continue with: " + ResumeCommandLine.of(args, cursor, remaining));
     }
 
-    private static String line(ListedKey each) {
+    /** Without {@code --values}, a pipe receives no summaries of collections, because scripts expect only keys. */
+    private String line(ListedKey each) {
         String key = KeyText.onOneLine(each.key());
         return each.value()
+                .filter(_ -> values || Terminal.isStdout())
                 .map(value -> key + "\t" + KeyText.onOneLine(value.bytes()))
                 .orElse(key);
     }

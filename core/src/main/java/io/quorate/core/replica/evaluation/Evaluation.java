@@ -9,6 +9,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.ClockOffset;
 import java.util.Optional;
 
@@ -117,7 +118,10 @@ public final class Evaluation {
         Optional<Long> before =
                 current.map(record -> number(record.value().bytes())).orElse(Optional.of(0L));
         if (before.isEmpty()) {
-            return notAnInteger("the value of the key is not a 64-bit integer");
+            return notAnInteger(current.flatMap(record -> CollectionType.of(record.value()))
+                    .map(type ->
+                            "the key holds a " + type.label() + ", not a 64-bit integer; change it with Redis commands")
+                    .orElse("the value of the key is not a 64-bit integer"));
         }
         long sum = before.get() + command.amount();
         boolean overflows = ((before.get() ^ sum) & (command.amount() ^ sum)) < 0;

@@ -61,8 +61,12 @@ final class BatchResponse {
                             + " bytes. Read this key separately.");
         }
         valueBytes += length;
+        // The error for a collection includes its record, so that clients that copy keys learn its revision.
         return json -> {
-            json.writeNumberProperty("status", 200);
+            Representations.wrongType(key, record.value())
+                    .ifPresentOrElse(
+                            rejection -> Problems.write(json, rejection, Problems.NOT_APPLIED),
+                            () -> json.writeNumberProperty("status", 200));
             Representations.writeRecord(json, key, record);
             json.writeNumberProperty("modifiedMillis", record.modifiedMillis());
         };

@@ -98,6 +98,7 @@ public final class KvCollection {
         } else {
             ResponseJson.bytes(json, "key", each.key());
             Representations.writeVersion(json, each.record());
+            Representations.writeSummary(json, each.record().value());
         }
     }
 

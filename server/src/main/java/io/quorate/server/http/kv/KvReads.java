@@ -95,7 +95,9 @@ final class KvReads {
         switch (outcome) {
             case ReadOutcome.Found(Record record, Served served) -> {
                 served(exchange, served);
-                found(read, record, served);
+                Representations.wrongType(read.request().key(), record.value())
+                        .ifPresentOrElse(
+                                rejection -> collection(read, record, rejection), () -> found(read, record, served));
             }
             case ReadOutcome.Missing(Served served) -> {
                 served(exchange, served);
@@ -108,6 +110,16 @@ final class KvReads {
             case ReadOutcome.NotServed(Problem problem, String detail) ->
                 exchange.reject(ProblemException.of(problem, detail));
         }
+    }
+
+    /** The headers describe the key too, because the response to HEAD has no body. */
+    private static void collection(Read read, Record record, ProblemException rejection) {
+        version(read.exchange(), record);
+        read.exchange()
+                .reject(
+                        rejection,
+                        Problems.NOT_APPLIED,
+                        json -> Representations.writeRecord(json, read.request().key(), record));
     }
 
     /** A response with a trace is always JSON, regardless of the value's form, and never 304. */

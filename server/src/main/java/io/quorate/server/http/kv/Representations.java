@@ -1,6 +1,7 @@
 package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
@@ -11,6 +12,7 @@ import io.quorate.server.http.exchange.MediaTypes;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.ResponseJson;
 import io.vertx.core.http.HttpHeaders;
+import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
 /** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
@@ -51,8 +53,13 @@ public final class Representations {
         return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes);
     }
 
-    /** Returns the value, or rejects the request if the value is too large. */
+    /** Returns the value, or rejects the request if the value is too large or is the summary of a collection. */
     static Value checked(Value value, int maxValueBytes) {
+        if (value.contentType().equals(CollectionSummary.CONTENT_TYPE)) {
+            throw ProblemException.badRequest("The content type " + CollectionSummary.CONTENT_TYPE
+                    + " marks the summary of a Redis collection, which cannot be stored. To copy collections, use"
+                    + " export, import or mirror of release 0.3.0 or later.");
+        }
         if (value.bytes().length() > maxValueBytes) {
             throw tooLarge(maxValueBytes);
         }
@@ -98,11 +105,28 @@ public final class Representations {
         writeContentType(json, record.value());
     }
 
-    /** Writes the content type, if the value is raw. */
+    /** Writes the content type if the value is raw, and the type and length if it is the summary of a collection. */
     public static void writeContentType(JsonGenerator json, Value value) {
         if (value.form() == ValueForm.RAW) {
             json.writeStringProperty("contentType", value.contentType());
+            writeSummary(json, value);
         }
+    }
+
+    static void writeSummary(JsonGenerator json, Value value) {
+        CollectionSummary.of(value).ifPresent(summary -> {
+            json.writeObjectPropertyStart("collection");
+            json.writeStringProperty("type", summary.type());
+            json.writeNumberProperty("length", summary.length());
+            json.writeEndObject();
+        });
+    }
+
+    /** Returns the error for reading the value as a string; empty unless it is the summary of a collection. */
+    static Optional<ProblemException> wrongType(Bytes key, Value value) {
+        return CollectionSummary.of(value)
+                .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a " + summary.type()
+                        + ", not a string. Read it with GET /collections/{key} or with Redis commands."));
     }
 
     /** Writes the revision and the expiry time. */

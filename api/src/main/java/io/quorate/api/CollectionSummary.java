@@ -1,0 +1,36 @@
+package io.quorate.api;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The type and length of a Redis collection. Listings and watches return it as the value of the collection's key, for
+ * example {@code {"type":"hash","length":3}}.
+ *
+ * @param type {@code hash}, {@code list}, {@code set}, {@code zset} or {@code stream}
+ * @param length the number of elements
+ */
+public record CollectionSummary(String type, long length) {
+    /** The content type of a summary. A cluster rejects writes with this content type. */
+    public static final String CONTENT_TYPE = "application/vnd.quorate.collection+json";
+
+    private static final Pattern TEXT = Pattern.compile("\\{\"type\":\"([a-z]+)\",\"length\":(\\d{1,18})}");
+
+    /** Returns the summary that the value represents; empty for any other value. */
+    public static Optional<CollectionSummary> of(Value value) {
+        if (!value.contentType().equals(CONTENT_TYPE)) {
+            return Optional.empty();
+        }
+        return value.bytes()
+                .asUtf8()
+                .map(TEXT::matcher)
+                .filter(Matcher::matches)
+                .map(match -> new CollectionSummary(match.group(1), Long.parseLong(match.group(2))));
+    }
+
+    /** Returns the value that represents this summary. */
+    public Value toValue() {
+        return Value.raw(Bytes.utf8("{\"type\":\"" + type + "\",\"length\":" + length + "}"), CONTENT_TYPE);
+    }
+}
