@@ -51,10 +51,10 @@ public final class PageKeys {
         return space == Space.PAGES && key.at(key.length() - 1) == ID;
     }
 
-    /** Returns the least key after the pages of an ID. */
+    /** Returns the least key after the pages of an ID, or after the keys with any prefix that does not end in 0xFF. */
     public static Bytes end(Bytes id) {
         byte[] end = id.toArray();
-        end[end.length - 1] = ID + 1;
+        end[end.length - 1]++;
         return Bytes.wrap(end);
     }
 }

@@ -41,6 +41,11 @@ public interface RedisEnvironment {
         return 0;
     }
 
+    /** Whether the store is meant for collections. If not, a leader creates none. */
+    default boolean acceptsCollections() {
+        return true;
+    }
+
     /** Whether the store may have pages of collections in the partition. It is asked once in each term. */
     default boolean storesPages(int partition) {
         return false;

@@ -42,31 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Flushing and listing Redis databases that share a partition. The gateway is w3, and w1 leads. */
-class DatabaseRunsTest {
-    private static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
-    private static final ClientReply PENDING = new ClientReply.Ran(new RunOutcome.ScriptMissing());
-
-    private final ScenarioCluster cluster = new ScenarioCluster();
-    private final ScenarioScript script = new ScenarioScript(cluster);
-    private Permissions granted = Permissions.ALL;
-    private long requestId = 1_000;
-
-    @BeforeEach
-    void w1Leads() {
-        run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
-        RedisEnvironment environment = new RedisEnvironment() {
-            @Override
-            public Permissions permissions(String user) {
-                return granted;
-            }
-        };
-        cluster.all()
-                .forEach(worker -> worker.act(core -> {
-                    core.level(FeatureLevel.CURRENT);
-                    core.attach(environment);
-                }));
-    }
+/** Flushing and listing Redis databases that share a partition. */
+class DatabaseRunsTest extends RedisScenario {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -272,67 +249,4 @@ class DatabaseRunsTest {
                 .hasSize(6);
     }
 
-    private void run(String... lines) {
-        Stream.of(lines).forEach(script::run);
-    }
-
-    /** A line with semicolons is a transaction. */
-    private static Unit unit(String line) {
-        List<Arguments> commands = Stream.of(line.split(";", -1))
-                .map(command -> new Arguments(
-                        Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
-                .toList();
-        return new Unit(commands, commands.size() > 1, Map.of());
-    }
-
-    private void send(int database, String... lines) {
-        List<Unit> units = Stream.of(lines).map(DatabaseRunsTest::unit).toList();
-        var request =
-                new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
-        cluster.answered(0, PENDING);
-        Now now = cluster.now();
-        cluster.worker("w3")
-                .act(core -> core.request(
-                        ++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
-    }
-
-    /** Like a gateway, sends the units again that the leader has not reached. */
-    private String call(int database, String... lines) {
-        List<Reply> replies = new ArrayList<>();
-        while (replies.size() < lines.length) {
-            send(database, List.of(lines).subList(replies.size(), lines.length).toArray(String[]::new));
-            run("settle");
-            for (int waits = 0; waits < 20 && isPending(); waits++) {
-                run("wait 10ms", "settle");
-            }
-            replies.addAll(done().replies());
-        }
-        return text(replies);
-    }
-
-    /** The cluster stores the response to a request ID that it did not issue under the empty name. */
-    private boolean isPending() {
-        return cluster.response("").equals(PENDING);
-    }
-
-    private RunOutcome.Done done() {
-        return (RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome();
-    }
-
-    private String replies() {
-        return text(done().replies());
-    }
-
-    private static String text(List<Reply> replies) {
-        return replies.stream()
-                .map(reply -> switch (reply) {
-                    case Reply.Simple(String text) -> text;
-                    case Reply.Failure(String text) -> text;
-                    case Reply.Int(long number) -> Long.toString(number);
-                    case Reply.Bulk(Bytes bytes) -> bytes.toString();
-                    case Reply.Array(List<Reply> items) -> "[" + text(items) + "]";
-                    default -> "nil";
-                })
-                .collect(Collectors.joining(" "));
-    }
 }

@@ -17,10 +17,10 @@ final class ExpiryIndex {
     private final NavigableSet<Due> byTime = new TreeSet<>();
 
     /** Sets or clears the expiry time of a record. */
-    void put(SpaceKey at, long expiresMillis) {
+    void put(SpaceKey at, Record record) {
         remove(at);
-        if (expiresMillis != Record.NEVER) {
-            Due due = new Due(at.space(), at.key(), expiresMillis);
+        if (record.expiresMillis() != Record.NEVER) {
+            Due due = Due.of(at.space(), at.key(), record);
             byKey.put(at, due);
             byTime.add(due);
         }

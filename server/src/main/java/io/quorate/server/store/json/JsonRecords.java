@@ -1,5 +1,6 @@
 package io.quorate.server.store.json;
 
+import io.quorate.core.collection.CollectionType;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
@@ -129,7 +130,11 @@ final class JsonRecords {
                     .canEncode(file.path("value").asString(""))) {
                 throw new MalformedException("the value contains an unpaired surrogate");
             }
-            return Optional.of(new KeyedRecord(foreignKey(name, file), record(file)));
+            Record record = record(file);
+            if (CollectionType.of(record.value()).isPresent()) {
+                throw new MalformedException("the file is part of a Redis collection; export it from the running cluster");
+            }
+            return Optional.of(new KeyedRecord(foreignKey(name, file), record));
         } catch (IOException | MalformedJsonException | DateTimeException | IllegalArgumentException e) {
             if (mayBeNonKey) {
                 return Optional.empty();

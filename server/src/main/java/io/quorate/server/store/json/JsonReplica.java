@@ -40,11 +40,11 @@ final class JsonReplica {
 
     private final int partition;
     private final JsonLayout layout;
-    /** Guards {@link #files}, {@link #idempotency}, {@link #expiries} and renames of key files. */
+    /** Guards {@link #files}, {@link #journaled}, {@link #expiries} and renames of key files. */
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     private final KeyFiles files;
-    private final IdempotencyRecords idempotency;
+    private final JournaledRecords journaled;
     private ExpiryIndex expiries = new ExpiryIndex();
     private volatile @Nullable ReplicaMeta meta;
     private @Nullable ReplicaMeta durable;
@@ -53,7 +53,7 @@ final class JsonReplica {
         this.partition = partition;
         this.layout = layout;
         this.files = new KeyFiles(partition, layout);
-        this.idempotency = new IdempotencyRecords(layout.idempotencyJournal(partition));
+        this.journaled = new JournaledRecords(layout.idempotencyJournal(partition));
     }
 
     /** Loads the replica from disk, and removes leftover files if it was deleted. */
@@ -62,12 +62,12 @@ final class JsonReplica {
         durable = Files.exists(file) ? JsonInstall.readMeta(file, partition) : null;
         meta = durable;
         files.load();
-        idempotency.load();
+        journaled.load();
         if (durable == null || !durable.present()) {
             deleteContent();
         }
         files.addExpiries(expiries);
-        idempotency.addExpiries(expiries);
+        journaled.addExpiries(expiries);
     }
 
     /** Returns empty if nothing was ever written. */
@@ -84,18 +84,15 @@ final class JsonReplica {
         if (current != null && GenerationRule.replaces(current, next)) {
             delete(next.present() ? ReplicaMeta.dropped(partition, current.generation(), next.term()) : next);
         }
-        List<StoredChange> keyChanges = withDeletions(cleared, of(Space.KEYS, changes));
+        List<StoredChange> keyChanges = withDeletions(cleared, changes.stream().filter(change -> change.space() == Space.KEYS).toList());
         for (int from = 0; from < keyChanges.size(); from += CHUNK) {
             writeFiles(keyChanges.subList(from, Math.min(keyChanges.size(), from + CHUNK)));
         }
-        writeIdempotency(of(Space.IDEMPOTENCY, changes));
+        writeJournaled(cleared, changes.stream().filter(change -> change.space() != Space.KEYS).toList());
         meta = next;
         return true;
     }
 
-    private static List<StoredChange> of(Space space, List<StoredChange> changes) {
-        return changes.stream().filter(change -> change.space() == space).toList();
-    }
 
     private List<StoredChange> withDeletions(KeyRanges cleared, List<StoredChange> changes) {
         if (cleared.isEmpty()) {
@@ -126,19 +123,17 @@ final class JsonReplica {
         }
     }
 
-    private void writeIdempotency(List<StoredChange> changes) throws IOException {
-        idempotency.write(changes);
+    private void writeJournaled(KeyRanges cleared, List<StoredChange> changes) throws IOException {
+        var written = journaled.write(cleared, changes);
         try (var _ = acquire(lock.writeLock())) {
-            for (StoredChange change : changes) {
-                idempotency.apply(change);
-                indexExpiry(change);
-            }
+            journaled.apply(written);
+            changes.forEach(this::indexExpiry);
         }
     }
 
     private void indexExpiry(StoredChange change) {
         SpaceKey at = new SpaceKey(change.space(), change.key());
-        change.record().ifPresentOrElse(record -> expiries.put(at, record.expiresMillis()), () -> expiries.remove(at));
+        change.record().ifPresentOrElse(record -> expiries.put(at, record), () -> expiries.remove(at));
     }
 
     /** Makes the meta durable. The key files that it covers, and their directory, must already be synced. */
@@ -163,7 +158,7 @@ final class JsonReplica {
             durable = JsonInstall.commit(layout, staged, next).finish();
             meta = durable;
             files.load();
-            idempotency.load();
+            journaled.load();
             expiries = newExpiries;
         }
     }
@@ -171,7 +166,7 @@ final class JsonReplica {
     private void deleteContent() throws IOException {
         try (var _ = acquire(lock.writeLock())) {
             expiries = new ExpiryIndex();
-            idempotency.delete();
+            journaled.delete();
             files.delete();
         }
     }
@@ -180,9 +175,14 @@ final class JsonReplica {
         try (var _ = acquire(lock.readLock())) {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
-                case PAGES -> Optional.empty();
-                case IDEMPOTENCY -> Optional.ofNullable(idempotency.records().get(key));
+                case IDEMPOTENCY, PAGES -> journaled.read(space, key);
             };
+        }
+    }
+
+    boolean hasPages() {
+        try (var _ = acquire(lock.readLock())) {
+            return journaled.hasPages();
         }
     }
 
@@ -227,9 +227,7 @@ final class JsonReplica {
             for (Bytes key : files.keys()) {
                 digest.add(Space.KEYS, key, RecordCodecV1.encode(readFile(key)));
             }
-            idempotency
-                    .records()
-                    .forEach((key, record) -> digest.add(Space.IDEMPOTENCY, key, RecordCodecV1.encode(record)));
+            journaled.all().forEach(each -> digest.add(each.space(), each.key(), RecordCodecV1.encode(each.record())));
         }
         return digest.value();
     }
@@ -237,7 +235,7 @@ final class JsonReplica {
     /** Hard-links the current files into the directory, where later writes do not affect them. */
     JsonView view(Path directory) throws IOException {
         try (var _ = acquire(lock.readLock())) {
-            return JsonView.of(partition, files.keys(), idempotency.records(), layout, directory);
+            return JsonView.of(partition, files.keys(), journaled.all(), layout, directory);
         }
     }
 

@@ -62,14 +62,13 @@ final class JsonSnapshotSink implements SnapshotSink {
         for (KeyRecord pair : pairs) {
             Bytes key = pair.key();
             Record record = pair.record();
-            expiries.put(new SpaceKey(pair.space(), key), record.expiresMillis());
+            expiries.put(new SpaceKey(pair.space(), key), record);
             switch (pair.space()) {
                 case KEYS -> {
                     contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
                     added.add(key);
                 }
-                case PAGES -> throw new IllegalStateException("the JSON store cannot hold Redis collections");
-                case IDEMPOTENCY -> idempotencyPuts.put(key, Optional.of(record));
+                case IDEMPOTENCY, PAGES -> idempotencyPuts.put(JournaledRecords.journalKey(pair.space(), key), Optional.of(record));
             }
         }
         DurableFiles.writeAll(contents);

@@ -117,7 +117,9 @@ public final class JsonStore implements KeyValueStore {
 
     @Override
     public boolean hasPages(int partition) {
-        return false;
+        try (var _ = guard.enter()) {
+            return replica(partition).hasPages();
+        }
     }
 
     @Override

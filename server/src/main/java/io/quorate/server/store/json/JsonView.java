@@ -24,14 +24,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A point-in-time view of a replica: hard links to its key files, and a copy of its idempotency records.
+ * A point-in-time view of a replica: hard links to its key files, and a copy of its {@link JournaledRecords}.
  *
  * @param root the store directory, for error messages
  */
 record JsonView(
-        int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> idempotency, long sizeBytes) {
+        int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> journaled, long sizeBytes) {
     static JsonView of(
-            int partition, Collection<Bytes> keys, Map<Bytes, Record> idempotency, JsonLayout layout, Path directory)
+            int partition, Collection<Bytes> keys, List<KeyRecord> journaled, JsonLayout layout, Path directory)
             throws IOException {
         Files.createDirectory(directory);
         long sizeBytes = 0;
@@ -45,13 +45,10 @@ record JsonView(
                 throw new SpaceKey(Space.KEYS, key).damaged(layout.root(), partition, missing);
             }
         }
-        List<KeyRecord> pairs = new ArrayList<>();
-        for (Map.Entry<Bytes, Record> each : idempotency.entrySet()) {
-            pairs.add(new KeyRecord(Space.IDEMPOTENCY, each.getKey(), each.getValue()));
-            sizeBytes +=
-                    each.getKey().length() + each.getValue().value().bytes().length();
+        for (KeyRecord each : journaled) {
+            sizeBytes += each.key().length() + each.record().value().bytes().length();
         }
-        return new JsonView(partition, layout.root(), directory, List.copyOf(keys), List.copyOf(pairs), sizeBytes);
+        return new JsonView(partition, layout.root(), directory, List.copyOf(keys), journaled, sizeBytes);
     }
 
     private static void link(Path copy, Path file) throws IOException {
@@ -67,7 +64,7 @@ record JsonView(
     /** Returns the records, client keys first. Closing the source deletes the view's directory. */
     SnapshotSource source(CloseGuard guard) {
         Stream<KeyRecord> inFiles = keys.stream().map(key -> pair(guard, key));
-        Stream<KeyRecord> inMemory = idempotency.stream().map(pair -> checkOpen(guard, pair));
+        Stream<KeyRecord> inMemory = journaled.stream().map(pair -> checkOpen(guard, pair));
         return new ChunkedSnapshotSource(Stream.concat(inFiles, inMemory).iterator(), sizeBytes, this::delete);
     }
 

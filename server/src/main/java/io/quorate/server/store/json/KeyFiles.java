@@ -1,5 +1,6 @@
 package io.quorate.server.store.json;
 
+import java.util.Optional;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
@@ -90,15 +91,15 @@ final class KeyFiles {
 
     /** Indexes the expiry times of all readable records. */
     void addExpiries(ExpiryIndex expiries) {
-        keys.forEach(key -> expiries.put(new SpaceKey(Space.KEYS, key), expiresMillis(key)));
+        keys.forEach(key -> readable(key).ifPresent(record -> expiries.put(new SpaceKey(Space.KEYS, key), record)));
     }
 
-    private long expiresMillis(Bytes key) {
+    private Optional<Record> readable(Bytes key) {
         try {
-            return read(key).expiresMillis();
+            return Optional.of(read(key));
         } catch (IOException | MalformedException unreadable) {
             // The damage is reported when the key is read.
-            return Record.NEVER;
+            return Optional.empty();
         }
     }
 

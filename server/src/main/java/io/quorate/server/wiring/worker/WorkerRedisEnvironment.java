@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.server.store.json.JsonStore;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
@@ -80,6 +81,11 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
 
     private static Caller caller(String user) {
         return user.isEmpty() ? Caller.ANONYMOUS : Caller.delegated(user, "");
+    }
+
+    @Override
+    public boolean acceptsCollections() {
+        return !(store instanceof JsonStore);
     }
 
     @Override

@@ -1,0 +1,154 @@
+package io.quorate.core.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.log.Space;
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Outcome;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Authorizer;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Grant;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.access.Security;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.wire.EntryCodecV1;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sends Redis commands to a scenario of three workers. The gateway is w3, and w1 leads. */
+abstract class RedisScenario {
+    static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
+    static final ClientReply PENDING = new ClientReply.Ran(new RunOutcome.ScriptMissing());
+
+    final ScenarioCluster cluster = new ScenarioCluster();
+    final ScenarioScript script = new ScenarioScript(cluster);
+    Permissions granted = Permissions.ALL;
+    long requestId = 1_000;
+
+    @BeforeEach
+    void w1Leads() {
+        run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
+        cluster.all().forEach(this::attach);
+    }
+
+    void attach(ScenarioWorker worker) {
+        RedisEnvironment environment = new RedisEnvironment() {
+            @Override
+            public Permissions permissions(String user) {
+                return granted;
+            }
+
+            @Override
+            public boolean storesPages(int partition) {
+                return !pagesOf(worker).isEmpty();
+            }
+        };
+        worker.act(core -> {
+                    core.level(FeatureLevel.CURRENT);
+                    core.attach(environment);
+                });
+    }
+
+    /** The keys of the pages in a worker's store. */
+    static List<Bytes> pagesOf(ScenarioWorker worker) {
+        return worker.disk.content(ScenarioCluster.PARTITION).keySet().stream()
+                .filter(place -> place.space() == Space.PAGES)
+                .map(ScenarioKey::key)
+                .toList();
+    }
+
+    void run(String... lines) {
+        Stream.of(lines).forEach(script::run);
+    }
+
+    /** A line with semicolons is a transaction. */
+    static Unit unit(String line) {
+        List<Arguments> commands = Stream.of(line.split(";", -1))
+                .map(command -> new Arguments(
+                        Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
+                .toList();
+        return new Unit(commands, commands.size() > 1, Map.of());
+    }
+
+    void send(int database, String... lines) {
+        send(database, Stream.of(lines).map(RedisScenario::unit).toList());
+    }
+
+    void send(int database, List<Unit> units) {
+        var request =
+                new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
+        cluster.answered(0, PENDING);
+        Now now = cluster.now();
+        cluster.worker("w3")
+                .act(core -> core.request(
+                        ++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+    }
+
+    /** Like a gateway, sends the units again that the leader has not reached. */
+    String call(int database, String... lines) {
+        List<Reply> replies = new ArrayList<>();
+        while (replies.size() < lines.length) {
+            send(database, List.of(lines).subList(replies.size(), lines.length).toArray(String[]::new));
+            run("settle");
+            for (int waits = 0; waits < 20 && isPending(); waits++) {
+                run("wait 10ms", "settle");
+            }
+            replies.addAll(done().replies());
+        }
+        return text(replies);
+    }
+
+    /** The cluster stores the response to a request ID that it did not issue under the empty name. */
+    boolean isPending() {
+        return cluster.response("").equals(PENDING);
+    }
+
+    RunOutcome.Done done() {
+        return (RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome();
+    }
+
+    String replies() {
+        return text(done().replies());
+    }
+
+    static String text(List<Reply> replies) {
+        return replies.stream()
+                .map(reply -> switch (reply) {
+                    case Reply.Simple(String text) -> text;
+                    case Reply.Failure(String text) -> text;
+                    case Reply.Int(long number) -> Long.toString(number);
+                    case Reply.Bulk(Bytes bytes) -> bytes.toString();
+                    case Reply.Array(List<Reply> items) -> "[" + text(items) + "]";
+                    default -> "nil";
+                })
+                .collect(Collectors.joining(" "));
+    }
+}
