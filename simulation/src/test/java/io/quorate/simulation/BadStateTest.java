@@ -280,14 +280,14 @@ class BadStateTest {
         Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
         IdempotencyRecord outcome =
                 new IdempotencyRecord(0, IdempotencyRecord.Status.APPLIED, new Revision(1, 2), false, Optional.empty());
-        SessionState decided = SessionState.NEW.with(1, outcome);
+        SessionState committed = SessionState.NEW.with(1, outcome);
         log.applied(entry(1, new Change.RecordOutcome(id, session(1, SessionState.NEW))), "w1");
-        log.applied(entry(2, new Change.RenewSession(id, session(2, decided))), "w1");
-        log.applied(entry(3, new Change.RenewSession(id, session(3, decided.from(2)))), "w1");
+        log.applied(entry(2, new Change.RenewSession(id, session(2, committed))), "w1");
+        log.applied(entry(3, new Change.RenewSession(id, session(3, committed.from(2)))), "w1");
 
         assertViolates(
                 Invariant.REPEATED_IS_DONE_ONCE,
-                () -> log.applied(entry(4, new Change.RenewSession(id, session(4, decided))), "w1"));
+                () -> log.applied(entry(4, new Change.RenewSession(id, session(4, committed))), "w1"));
     }
 
     @Test

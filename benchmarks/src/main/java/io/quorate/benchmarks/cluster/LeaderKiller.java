@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
-import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.cluster.ClusterDirectory;

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.cluster;
 
-import io.quorate.benchmarks.peers.IdleBenchmark;
-import io.quorate.benchmarks.peers.QuorateStore;
-import io.quorate.benchmarks.peers.StoreKind;
-import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.Idle;
 import io.quorate.benchmarks.report.SummaryRow;
+import io.quorate.benchmarks.stores.IdleBenchmark;
+import io.quorate.benchmarks.stores.QuorateStore;
+import io.quorate.benchmarks.stores.StoreKind;
+import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LostServerException;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
-import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.cli.Pause;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

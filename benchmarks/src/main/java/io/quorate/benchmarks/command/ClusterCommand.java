@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.peers.Machine;
-import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.command.Output;
 import java.io.IOException;

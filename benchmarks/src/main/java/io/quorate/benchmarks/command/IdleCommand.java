@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.peers.IdleBenchmark;
-import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.Idle;
+import io.quorate.benchmarks.stores.IdleBenchmark;
+import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
 import java.time.Duration;

@@ -1,10 +1,5 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.peers.InterleavedRounds;
-import io.quorate.benchmarks.peers.Machine;
-import io.quorate.benchmarks.peers.Stores;
-import io.quorate.benchmarks.peers.Subject;
-import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.Comparison;
 import io.quorate.benchmarks.report.FirstMinute;
 import io.quorate.benchmarks.report.MarkdownReport;
@@ -12,6 +7,11 @@ import io.quorate.benchmarks.report.Measurement;
 import io.quorate.benchmarks.report.ReportFile;
 import io.quorate.benchmarks.report.RunDescription;
 import io.quorate.benchmarks.report.Series;
+import io.quorate.benchmarks.stores.InterleavedRounds;
+import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.Stores;
+import io.quorate.benchmarks.stores.Subject;
+import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
 import java.nio.file.Path;

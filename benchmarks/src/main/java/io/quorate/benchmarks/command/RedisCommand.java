@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.peers.Machine;
-import io.quorate.benchmarks.peers.RedisBenchmark;
-import io.quorate.benchmarks.peers.RedisWorkload;
-import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.RedisReport;
 import io.quorate.benchmarks.report.RunDescription;
+import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.RedisBenchmark;
+import io.quorate.benchmarks.stores.RedisWorkload;
+import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.cluster.MaintenanceBenchmark;
-import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.report.SummaryRow;
+import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.quorate.benchmarks.report;
 
-import static io.quorate.benchmarks.peers.Subject.ETCD;
-import static io.quorate.benchmarks.peers.Subject.HTTP;
-import static io.quorate.benchmarks.peers.Subject.LEADER;
-import static io.quorate.benchmarks.peers.Subject.PROCESSES;
-import static io.quorate.benchmarks.peers.Subject.QUORATE;
-import static io.quorate.benchmarks.peers.Subject.REDIS;
-import static io.quorate.benchmarks.peers.Subject.TUNED;
+import static io.quorate.benchmarks.stores.Subject.ETCD;
+import static io.quorate.benchmarks.stores.Subject.HTTP;
+import static io.quorate.benchmarks.stores.Subject.LEADER;
+import static io.quorate.benchmarks.stores.Subject.PROCESSES;
+import static io.quorate.benchmarks.stores.Subject.QUORATE;
+import static io.quorate.benchmarks.stores.Subject.REDIS;
+import static io.quorate.benchmarks.stores.Subject.TUNED;
 
-import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.stores.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

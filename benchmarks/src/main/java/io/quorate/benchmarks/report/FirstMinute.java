@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.Load;
-import io.quorate.benchmarks.peers.StoreKind;
+import io.quorate.benchmarks.stores.StoreKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.peers.CommandLineCost;
+import io.quorate.benchmarks.stores.CommandLineCost;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.peers.RedisWorkload;
+import io.quorate.benchmarks.stores.RedisWorkload;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.Load;
-import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.stores.Subject;
 
 /** One load on one subject, measured once in each round. */
 public record Series(Subject subject, Load load) {

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.stores.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.peers.RedisWorkload;
+import io.quorate.benchmarks.stores.RedisWorkload;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.benchmarks.peers.CommandLineCost;
-import io.quorate.benchmarks.peers.StoreKind;
+import io.quorate.benchmarks.stores.CommandLineCost;
+import io.quorate.benchmarks.stores.StoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.stores.Subject;
 import java.time.LocalDate;
 import java.util.List;
 

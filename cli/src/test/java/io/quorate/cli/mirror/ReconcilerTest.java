@@ -232,15 +232,15 @@ class ReconcilerTest {
             last.put(key, text);
         };
         for (int round = 1; round <= 400; round++) {
-            boolean calm = round % 8 == 0;
+            boolean isFaultFree = round % 8 == 0;
             write.run();
             for (Memory side : List.of(from, to)) {
-                side.beforeWrite = calm ? () -> {} : write;
-                side.losesRequests = !calm && random.nextInt(3) == 0;
-                side.losesAnswers = !calm && random.nextBoolean();
+                side.beforeWrite = isFaultFree ? () -> {} : write;
+                side.losesRequests = !isFaultFree && random.nextInt(3) == 0;
+                side.losesAnswers = !isFaultFree && random.nextBoolean();
             }
             pass(true);
-            if (calm) {
+            if (isFaultFree) {
                 last.forEach((key, text) ->
                         assertThat(List.of(from.text(key), to.text(key))).containsOnly(text));
                 assertThat(pass(true)).isTrue();

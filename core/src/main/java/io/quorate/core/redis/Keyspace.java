@@ -197,7 +197,8 @@ public final class Keyspace {
     public void save(Bytes key, StoredCollection collection, String... events) {
         boolean isRemoved = collection.length() == 0 && collection.type() != CollectionType.STREAM;
         if (!isRemoved && !context.environment().acceptsCollections() && !exists(key)) {
-            budget.exceed("a worker with STORAGE=json stores only strings: a " + collection.type().label() + " requires STORAGE=rocksdb");
+            budget.exceed("a worker with STORAGE=json stores only strings: a "
+                    + collection.type().label() + " requires STORAGE=rocksdb");
         } else if (!isRemoved) {
             put(key, encode(key, collection), new Lifetime.Keep());
         }

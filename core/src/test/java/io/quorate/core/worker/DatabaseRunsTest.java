@@ -10,26 +10,15 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
-import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
-import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
-import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.wire.EntryCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,7 +26,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -248,5 +236,4 @@ class DatabaseRunsTest extends RedisScenario {
                 .filteredOn(bytes -> bytes > 1 << 20)
                 .hasSize(6);
     }
-
 }

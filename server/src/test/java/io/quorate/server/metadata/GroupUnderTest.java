@@ -89,9 +89,9 @@ final class GroupUnderTest implements AutoCloseable {
 
     CompletableFuture<ProposalOutcome> propose(String id, String command) {
         CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
-        log(id).propose(Bytes.utf8(command), decided -> {
-            if (!outcome.complete(decided)) {
-                throw new IllegalStateException("A second outcome for " + command + ": " + decided);
+        log(id).propose(Bytes.utf8(command), result -> {
+            if (!outcome.complete(result)) {
+                throw new IllegalStateException("A second outcome for " + command + ": " + result);
             }
         });
         return outcome;

@@ -49,8 +49,8 @@ final class Retries {
 
     /** Decides whether to resend a write that already has an outcome. */
     boolean shouldDuplicate(PendingCall call, Outcome outcome) {
-        boolean decided = outcome instanceof Outcome.Applied || outcome instanceof Outcome.ConditionFailed;
-        if (!decided || !mayRetry(call)) {
+        boolean isDefinite = outcome instanceof Outcome.Applied || outcome instanceof Outcome.ConditionFailed;
+        if (!isDefinite || !mayRetry(call)) {
             return false;
         }
         if (call.attempt() > 1) {

@@ -51,10 +51,10 @@ record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRule
     }
 
     @Override
-    public boolean provesLostMetadata(long decided, long reported) {
+    public boolean provesLostMetadata(long committed, long reported) {
         return !is(InjectedBug.SURVIVOR_DOES_NOT_LISTEN)
                 && !is(InjectedBug.TWO_CONTROLLERS_DECIDE)
-                && STANDARD.provesLostMetadata(decided, reported);
+                && STANDARD.provesLostMetadata(committed, reported);
     }
 
     @Override

@@ -52,8 +52,8 @@ public final class SettingsCheck {
     }
 
     private Optional<PartitionState> behind() {
-        ClusterState decided = cluster.controllers().committedState();
-        return decided.partitions().values().stream()
+        ClusterState committed = cluster.controllers().committedState();
+        return committed.partitions().values().stream()
                 .filter(each -> !each.established()
                         || !ControllerRules.STANDARD.matchesSettings(each.configuration(), settings()))
                 .findFirst();

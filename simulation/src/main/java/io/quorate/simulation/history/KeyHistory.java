@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 final class KeyHistory {
     /** Operations that every linearization contains, sorted by start time. */
-    final List<Operation> decided;
+    final List<Operation> completed;
 
     /** Writes that a linearization may contain, sorted by start time. */
     final List<Operation> optional;
@@ -34,8 +34,10 @@ final class KeyHistory {
     KeyHistory(List<Operation> operations) {
         Comparator<Operation> byStart =
                 Comparator.comparingLong(Operation::startNanos).thenComparingLong(Operation::id);
-        this.decided =
-                operations.stream().filter(Operation::isDecided).sorted(byStart).toList();
+        this.completed = operations.stream()
+                .filter(Operation::isCompleted)
+                .sorted(byStart)
+                .toList();
         this.optional = operations.stream()
                 .filter(Operation::isUndecidedWrite)
                 .sorted(byStart)
@@ -62,12 +64,12 @@ final class KeyHistory {
         return previous;
     }
 
-    /** Returns, for each of the operations, the decided write with the next lower known revision, or -1. */
+    /** Returns, for each of the operations, the completed write with the next lower known revision, or -1. */
     int[] older(List<Operation> operations) {
         TreeMap<Revision, Integer> writers = new TreeMap<>();
-        for (int each = 0; each < decided.size(); each++) {
+        for (int each = 0; each < completed.size(); each++) {
             int writer = each;
-            step(decided.get(each)).revision().ifPresent(revision -> writers.put(revision, writer));
+            step(completed.get(each)).revision().ifPresent(revision -> writers.put(revision, writer));
         }
         return operations.stream()
                 .mapToInt(operation -> step(operation)
@@ -79,12 +81,12 @@ final class KeyHistory {
     }
 
     private void prepare() {
-        List<Operation> all = new ArrayList<>(decided);
+        List<Operation> all = new ArrayList<>(completed);
         all.addAll(optional);
         boolean valuesIdentifyWrites = all.stream().noneMatch(operation -> operation.call() instanceof Call.Add);
         Map<String, Revision> revealed = valuesIdentifyWrites ? revealed(all) : Map.of();
         Set<String> read = new HashSet<>();
-        for (Operation operation : decided) {
+        for (Operation operation : completed) {
             if (operation.result() instanceof Result.ReadValue seen) {
                 seen.value().ifPresent(read::add);
             }

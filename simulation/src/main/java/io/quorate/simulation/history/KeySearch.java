@@ -30,10 +30,10 @@ final class KeySearch {
     /**
      * The set of placed operations and the resulting state, which together determine the rest of the search.
      *
-     * @param decidedBefore all decided operations below this index are placed
-     * @param decided further placed operations, relative to that index
+     * @param completedBefore all completed operations below this index are placed
+     * @param completed further placed operations, relative to that index
      */
-    private record Configuration(int decidedBefore, BitSet decided, BitSet optional, KeyState state) {}
+    private record Configuration(int completedBefore, BitSet completed, BitSet optional, KeyState state) {}
 
     private enum Kind {
         DECIDED,
@@ -47,9 +47,9 @@ final class KeySearch {
     private final long maxSteps;
     private final PendingOperations open;
     private final int[] previousEquivalent;
-    private final int[] olderOfDecided;
+    private final int[] olderOfCompleted;
     private final int[] olderOfOptional;
-    private final BitSet placedDecided = new BitSet();
+    private final BitSet placedCompleted = new BitSet();
     private final BitSet placedOptional = new BitSet();
     private final Set<Configuration> seen = new HashSet<>();
     private final Deque<Placed> order = new ArrayDeque<>();
@@ -58,7 +58,7 @@ final class KeySearch {
     private int nextOptional;
     private long steps;
     private boolean exhausted;
-    private int maxDecided = -1;
+    private int maxCompleted = -1;
     private List<Operation> longestPrefix = List.of();
     private List<Operation> stuck = List.of();
     private KeyState reached = KeyState.ABSENT;
@@ -66,9 +66,9 @@ final class KeySearch {
     KeySearch(KeyHistory history, long maxSteps) {
         this.history = history;
         this.maxSteps = maxSteps;
-        this.open = new PendingOperations(history.decided);
+        this.open = new PendingOperations(history.completed);
         this.previousEquivalent = history.previousEquivalent();
-        this.olderOfDecided = history.older(history.decided);
+        this.olderOfCompleted = history.older(history.completed);
         this.olderOfOptional = history.older(history.optional);
     }
 
@@ -78,7 +78,7 @@ final class KeySearch {
             if (steps >= maxSteps) {
                 return End.ABORTED;
             }
-            if (!placeDecided() && !placeOptional()) {
+            if (!placeCompleted() && !placeOptional()) {
                 recordLongestPrefix();
                 backtrack();
                 if (exhausted) {
@@ -98,7 +98,7 @@ final class KeySearch {
     List<Operation> order() {
         return order.stream()
                 .map(placed ->
-                        (placed.kind() == Kind.OPTIONAL ? history.optional : history.decided).get(placed.operation()))
+                        (placed.kind() == Kind.OPTIONAL ? history.optional : history.completed).get(placed.operation()))
                 .toList();
     }
 
@@ -117,15 +117,15 @@ final class KeySearch {
         return stuck;
     }
 
-    private boolean placeDecided() {
+    private boolean placeCompleted() {
         for (; !open.isEnd(cursor); cursor = open.next(cursor)) {
             int operation = open.operation(cursor);
             steps++;
-            if (!isPlaced(olderOfDecided[operation])) {
+            if (!isPlaced(olderOfCompleted[operation])) {
                 continue;
             }
-            Optional<KeyState> next = state.after(history.step(history.decided.get(operation)));
-            if (next.isPresent() && isNew(placedDecided, operation, next.get())) {
+            Optional<KeyState> next = state.after(history.step(history.completed.get(operation)));
+            if (next.isPresent() && isNew(placedCompleted, operation, next.get())) {
                 open.lift(operation);
                 advance(new Placed(state, operation, Kind.DECIDED), next.get());
                 return true;
@@ -158,14 +158,14 @@ final class KeySearch {
 
     /** Whether the write with the next lower revision, if any, is placed. It could not be placed later. */
     private boolean isPlaced(int older) {
-        return older < 0 || placedDecided.get(older);
+        return older < 0 || placedCompleted.get(older);
     }
 
     /** Marks the operation as placed, unless this configuration was already visited. */
     private boolean isNew(BitSet placed, int operation, KeyState next) {
         placed.set(operation);
-        int before = placedDecided.nextClearBit(0);
-        BitSet beyond = placedDecided.get(before, Math.max(before, placedDecided.length()));
+        int before = placedCompleted.nextClearBit(0);
+        BitSet beyond = placedCompleted.get(before, Math.max(before, placedCompleted.length()));
         if (seen.add(new Configuration(before, beyond, (BitSet) placedOptional.clone(), next))) {
             return true;
         }
@@ -184,10 +184,10 @@ final class KeySearch {
     private void observe() {
         for (cursor = open.first(); !open.isEmpty() && !open.isEnd(cursor); cursor = open.next(cursor)) {
             int operation = open.operation(cursor);
-            Step step = history.step(history.decided.get(operation));
+            Step step = history.step(history.completed.get(operation));
             steps++;
             if (step.isObserver() && state.after(step).filter(state::equals).isPresent()) {
-                placedDecided.set(operation);
+                placedCompleted.set(operation);
                 open.lift(operation);
                 order.addLast(new Placed(state, operation, Kind.OBSERVER));
             }
@@ -206,7 +206,7 @@ final class KeySearch {
                 nextOptional = last.operation() + 1;
                 return;
             }
-            placedDecided.clear(last.operation());
+            placedCompleted.clear(last.operation());
             open.unlift(last.operation());
             if (last.kind() == Kind.DECIDED) {
                 cursor = open.next(open.startOf(last.operation()));
@@ -218,20 +218,20 @@ final class KeySearch {
     }
 
     private void recordLongestPrefix() {
-        int count = placedDecided.cardinality();
-        if (count <= maxDecided) {
+        int count = placedCompleted.cardinality();
+        if (count <= maxCompleted) {
             return;
         }
-        maxDecided = count;
+        maxCompleted = count;
         reached = state;
         longestPrefix = order();
         Set<Operation> candidates = new LinkedHashSet<>();
         for (int at = open.first(); !open.isEnd(at); at = open.next(at)) {
-            int older = olderOfDecided[open.operation(at)];
+            int older = olderOfCompleted[open.operation(at)];
             if (!isPlaced(older)) {
-                candidates.add(history.decided.get(older));
+                candidates.add(history.completed.get(older));
             }
-            candidates.add(history.decided.get(open.operation(at)));
+            candidates.add(history.completed.get(open.operation(at)));
         }
         stuck = List.copyOf(candidates);
     }

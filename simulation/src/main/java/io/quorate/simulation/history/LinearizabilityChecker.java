@@ -67,7 +67,7 @@ public final class LinearizabilityChecker {
     /** Finds the first offending response by binary search: every prefix of a linearizable history is linearizable. */
     private NotLinearizable explain(String key, List<Operation> operations) {
         long[] ends = operations.stream()
-                .filter(Operation::isDecided)
+                .filter(Operation::isCompleted)
                 .mapToLong(Operation::endNanos)
                 .sorted()
                 .distinct()
@@ -92,7 +92,7 @@ public final class LinearizabilityChecker {
     private static List<Operation> upTo(long nanos, List<Operation> operations) {
         return operations.stream()
                 .filter(operation -> operation.startNanos() <= nanos)
-                .map(operation -> operation.endNanos() <= nanos || !operation.isDecided()
+                .map(operation -> operation.endNanos() <= nanos || !operation.isCompleted()
                         ? operation
                         : operation.withResult(Operation.NEVER, new Result.Unknown()))
                 .toList();

@@ -2,10 +2,10 @@ package io.quorate.simulation.lab;
 
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.recording.RecordedWorker;
 import io.quorate.simulation.recording.Recording;
 import io.quorate.simulation.recording.Recording.Flight.Delivery;
 import io.quorate.simulation.recording.RecordingBuilder;
-import io.quorate.simulation.recording.WorkerScene;
 import java.util.Random;
 
 /**
@@ -33,7 +33,7 @@ record LabNetwork(long seed, Timeline time, SimulatedNetwork network, RecordingB
     }
 
     boolean isDown(String process) {
-        return Click.WORKERS.contains(process) && recording.worker(process).state() == WorkerScene.State.DOWN;
+        return Click.WORKERS.contains(process) && recording.worker(process).state() == RecordedWorker.State.DOWN;
     }
 
     long nanos(String from, String to) {

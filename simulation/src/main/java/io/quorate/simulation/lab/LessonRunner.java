@@ -1,9 +1,9 @@
 package io.quorate.simulation.lab;
 
-import io.quorate.simulation.recording.ClusterScene;
+import io.quorate.simulation.recording.RecordedCluster;
+import io.quorate.simulation.recording.RecordedWorker;
+import io.quorate.simulation.recording.RecordedWorker.Role;
 import io.quorate.simulation.recording.RecordingBuilder;
-import io.quorate.simulation.recording.WorkerScene;
-import io.quorate.simulation.recording.WorkerScene.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -107,8 +107,8 @@ final class LessonRunner {
 
     private static boolean holds(Experiment side, String condition, List<String> arguments) {
         RecordingBuilder recording = side.recording();
-        ClusterScene cluster = recording.cluster();
-        Supplier<WorkerScene.ReplicaView> replica =
+        RecordedCluster cluster = recording.cluster();
+        Supplier<RecordedWorker.ReplicaView> replica =
                 () -> recording.worker(arguments.getFirst()).copy();
         boolean serves = !cluster.leader().isEmpty()
                 && recording.worker(cluster.leader()).copy().role() == Role.LEADER;
@@ -131,8 +131,8 @@ final class LessonRunner {
         };
     }
 
-    private static boolean isInSync(WorkerScene member, WorkerScene leader) {
-        return member.state() == WorkerScene.State.UP
+    private static boolean isInSync(RecordedWorker member, RecordedWorker leader) {
+        return member.state() == RecordedWorker.State.UP
                 && member.copy().role() != Role.LEARNER
                 && member.copy().log().equals(leader.copy().log());
     }

@@ -5,7 +5,7 @@ import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
-import io.quorate.simulation.recording.ClusterScene;
+import io.quorate.simulation.recording.RecordedCluster;
 import io.quorate.simulation.recording.Recording;
 import io.quorate.simulation.recording.RecordingBuilder;
 import java.util.HashMap;
@@ -203,7 +203,7 @@ final class PrototypeModel implements Model {
     @Override
     public void capture() {
         SimulatedNetwork network = links.network();
-        recording.capture(new ClusterScene(
+        recording.capture(new RecordedCluster(
                 true,
                 0,
                 "",
@@ -211,8 +211,8 @@ final class PrototypeModel implements Model {
                 List.of(),
                 List.copyOf(down),
                 network.cuts(),
-                network.slowerThan(ClusterScene.SLOW_MICROS)));
-        workers.forEach((id, worker) -> recording.capture(id, worker.scene()));
+                network.slowerThan(RecordedCluster.SLOW_MICROS)));
+        workers.forEach((id, worker) -> recording.capture(id, worker.view()));
     }
 
     private LastHeartbeat lastHeartbeat(String id) {

@@ -1,9 +1,9 @@
 package io.quorate.simulation.lab;
 
 import io.quorate.simulation.cluster.RunProfile;
-import io.quorate.simulation.recording.WorkerScene;
-import io.quorate.simulation.recording.WorkerScene.Role;
-import io.quorate.simulation.recording.WorkerScene.State;
+import io.quorate.simulation.recording.RecordedWorker;
+import io.quorate.simulation.recording.RecordedWorker.Role;
+import io.quorate.simulation.recording.RecordedWorker.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -111,9 +111,9 @@ final class PrototypeWorker {
         }
     }
 
-    WorkerScene scene() {
+    RecordedWorker view() {
         Role role = replicas.contains(id) ? Role.REPLICA : Role.SPARE;
-        return new WorkerScene(
-                state, full, slow, new WorkerScene.ReplicaView(role, 0, List.of(), 0, 0, false, file.orElse("")));
+        return new RecordedWorker(
+                state, full, slow, new RecordedWorker.ReplicaView(role, 0, List.of(), 0, 0, false, file.orElse("")));
     }
 }

@@ -4,9 +4,9 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
-import io.quorate.simulation.recording.WorkerScene.EntryView;
-import io.quorate.simulation.recording.WorkerScene.ReplicaView;
-import io.quorate.simulation.recording.WorkerScene.Role;
+import io.quorate.simulation.recording.RecordedWorker.EntryView;
+import io.quorate.simulation.recording.RecordedWorker.ReplicaView;
+import io.quorate.simulation.recording.RecordedWorker.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ final class Narrator {
         this.recording = recording;
     }
 
-    void changed(String worker, WorkerScene before, WorkerScene now) {
-        if (before.state() != WorkerScene.State.DOWN && now.state() != WorkerScene.State.DOWN) {
+    void changed(String worker, RecordedWorker before, RecordedWorker now) {
+        if (before.state() != RecordedWorker.State.DOWN && now.state() != RecordedWorker.State.DOWN) {
             role(worker, before.copy(), now.copy());
             if (!now.copy().log().isEmpty()) {
                 log(worker, before.copy(), now.copy());
@@ -92,7 +92,7 @@ final class Narrator {
     }
 
     /** @param reason why the current term started, as a clause; empty if unknown */
-    void changed(ClusterScene previous, ClusterScene now, String reason) {
+    void changed(RecordedCluster previous, RecordedCluster now, String reason) {
         added(previous.suspected(), now.suspected())
                 .forEach(worker -> describeController("", "suspects that " + worker + " has failed."));
         added(previous.down(), now.down())
@@ -151,7 +151,7 @@ final class Narrator {
     void received(String worker, ClientRequest request) {
         if (request instanceof ClientRequest.Read
                 && hasLease(worker)
-                && recording.worker(worker).state() == WorkerScene.State.UP) {
+                && recording.worker(worker).state() == RecordedWorker.State.UP) {
             describe(
                     worker,
                     "Read",

@@ -24,7 +24,7 @@ public final class PartitionRecorder implements Consumer<Event> {
     private final SimulatedCluster cluster;
     private final int partition;
     private final RecordingBuilder recording;
-    private final SceneReader scenes;
+    private final ViewReader views;
     private final Narrator narrator;
     private final IdentityHashMap<Event.Sent, Integer> inFlight = new IdentityHashMap<>();
     /**
@@ -38,7 +38,7 @@ public final class PartitionRecorder implements Consumer<Event> {
         this.cluster = cluster;
         this.partition = partition;
         this.recording = recording;
-        this.scenes = new SceneReader(cluster, partition, key, recording);
+        this.views = new ViewReader(cluster, partition, key, recording);
         this.narrator = new Narrator(recording);
     }
 
@@ -77,13 +77,13 @@ public final class PartitionRecorder implements Consumer<Event> {
         return request.partition(new Partitioning(cluster.topology().partitions())) == partition;
     }
 
-    /** Captures the current state, storing only the scenes that changed. */
+    /** Captures the current state, storing only the views that changed. */
     public void capture() {
-        ClusterScene clusterScene = scenes.ofCluster();
-        recording.capture(clusterScene).ifPresent(before -> narrator.changed(before, clusterScene, scenes.reason()));
+        RecordedCluster clusterView = views.ofCluster();
+        recording.capture(clusterView).ifPresent(before -> narrator.changed(before, clusterView, views.reason()));
         for (SimulatedWorker worker : cluster.workers()) {
-            WorkerScene scene = scenes.of(worker);
-            recording.capture(worker.id, scene).ifPresent(before -> narrator.changed(worker.id, before, scene));
+            RecordedWorker view = views.of(worker);
+            recording.capture(worker.id, view).ifPresent(before -> narrator.changed(worker.id, before, view));
         }
     }
 

@@ -14,8 +14,8 @@ public record Recording(
         double end,
         String trace,
         String halted,
-        Map<String, List<Frame<WorkerScene>>> workers,
-        List<Frame<ClusterScene>> cluster,
+        Map<String, List<Frame<RecordedWorker>>> workers,
+        List<Frame<RecordedCluster>> cluster,
         List<Flight> flights,
         List<ClientCall> calls,
         List<Remark> remarks,
@@ -30,7 +30,7 @@ public record Recording(
     /** A time after the end of any recording. */
     public static final double NEVER = 1e9;
 
-    /** The scene from this time until the next frame. */
+    /** The view from this time until the next frame. The web page reads it as the JSON member {@code scene}. */
     public record Frame<T>(double at, T scene) {}
 
     /**

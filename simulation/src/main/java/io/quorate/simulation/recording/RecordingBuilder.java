@@ -23,8 +23,8 @@ public final class RecordingBuilder {
 
     private final Timeline time;
     private final long originNanos;
-    private final Map<String, List<Frame<WorkerScene>>> workers = new TreeMap<>();
-    private final List<Frame<ClusterScene>> cluster = new ArrayList<>();
+    private final Map<String, List<Frame<RecordedWorker>>> workers = new TreeMap<>();
+    private final List<Frame<RecordedCluster>> cluster = new ArrayList<>();
     private final List<Flight> flights = new ArrayList<>();
     private final List<ClientCall> calls = new ArrayList<>();
     private final List<Remark> remarks = new ArrayList<>();
@@ -55,32 +55,32 @@ public final class RecordingBuilder {
         return events >= MAX_EVENTS;
     }
 
-    /** Returns the previous scene if this one differs from it. */
-    public Optional<WorkerScene> capture(String worker, WorkerScene scene) {
-        return capture(workers.computeIfAbsent(worker, _ -> new ArrayList<>()), scene);
+    /** Returns the previous view if this one differs from it. */
+    public Optional<RecordedWorker> capture(String worker, RecordedWorker view) {
+        return capture(workers.computeIfAbsent(worker, _ -> new ArrayList<>()), view);
     }
 
-    /** Returns the previous scene if this one differs from it. */
-    public Optional<ClusterScene> capture(ClusterScene scene) {
-        return capture(cluster, scene);
+    /** Returns the previous view if this one differs from it. */
+    public Optional<RecordedCluster> capture(RecordedCluster view) {
+        return capture(cluster, view);
     }
 
-    private <T> Optional<T> capture(List<Frame<T>> frames, T scene) {
+    private <T> Optional<T> capture(List<Frame<T>> frames, T view) {
         Optional<T> before = frames.isEmpty()
                 ? Optional.empty()
                 : Optional.of(frames.getLast().scene());
-        if (before.equals(Optional.of(scene))) {
+        if (before.equals(Optional.of(view))) {
             return Optional.empty();
         }
-        add(frames, new Frame<>(now(), scene));
+        add(frames, new Frame<>(now(), view));
         return before;
     }
 
-    public WorkerScene worker(String id) {
+    public RecordedWorker worker(String id) {
         return workers.getOrDefault(id, List.of()).getLast().scene();
     }
 
-    public ClusterScene cluster() {
+    public RecordedCluster cluster() {
         return cluster.getLast().scene();
     }
 

@@ -26,18 +26,18 @@ final class BruteForce {
 
     static boolean explains(List<Operation> history) {
         List<Operation> relevant = history.stream()
-                .filter(operation -> operation.isDecided() || operation.isUndecidedWrite())
+                .filter(operation -> operation.isCompleted() || operation.isUndecidedWrite())
                 .toList();
         return extend(new ArrayList<>(), relevant);
     }
 
     private static boolean extend(List<Operation> order, List<Operation> left) {
-        if (left.stream().noneMatch(Operation::isDecided) && holds(order)) {
+        if (left.stream().noneMatch(Operation::isCompleted) && holds(order)) {
             return true;
         }
         for (Operation next : left) {
             boolean mayComeNext =
-                    left.stream().noneMatch(other -> other.isDecided() && other.endNanos() < next.startNanos());
+                    left.stream().noneMatch(other -> other.isCompleted() && other.endNanos() < next.startNanos());
             if (mayComeNext) {
                 List<Operation> rest = new ArrayList<>(left);
                 rest.remove(next);

@@ -2,9 +2,9 @@ package io.quorate.simulation.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulation.recording.RecordedWorker;
+import io.quorate.simulation.recording.RecordedWorker.Role;
 import io.quorate.simulation.recording.Recording;
-import io.quorate.simulation.recording.WorkerScene;
-import io.quorate.simulation.recording.WorkerScene.Role;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -23,16 +23,16 @@ class LessonTest {
 
     /** One side of a lesson. Stops are numbered from 1, as on the page. */
     private record Side(Recording film, List<Stop> stops) {
-        List<WorkerScene.ReplicaView> at(int stop) {
+        List<RecordedWorker.ReplicaView> at(int stop) {
             return film.workers().values().stream()
                     .map(frames -> frames.stream()
                             .filter(frame -> frame.at() < stops.get(stop - 1).at())
                             .toList()
                             .getLast()
                             .scene())
-                    .filter(scene -> scene.state() == WorkerScene.State.UP
-                            && scene.copy().role() != Role.SPARE)
-                    .map(WorkerScene::copy)
+                    .filter(view -> view.state() == RecordedWorker.State.UP
+                            && view.copy().role() != Role.SPARE)
+                    .map(RecordedWorker::copy)
                     .toList();
         }
 
@@ -77,7 +77,7 @@ class LessonTest {
         Played played = play("lose-a-write", "ok ok a=2", "ok ok a=1 WRONG");
 
         assertThat(played.quorate().at(5))
-                .extracting(WorkerScene.ReplicaView::value)
+                .extracting(RecordedWorker.ReplicaView::value)
                 .containsExactly("2", "2", "2");
         assertThat(played.beside().film().workers().values())
                 .noneMatch(frames -> frames.getLast().scene().copy().value().equals("2"));
@@ -89,7 +89,7 @@ class LessonTest {
 
         assertThat(played.quorate().at(2))
                 .filteredOn(copy -> copy.log().getLast().text().equals("a=2"))
-                .extracting(WorkerScene.ReplicaView::acks)
+                .extracting(RecordedWorker.ReplicaView::acks)
                 .containsExactly(0);
     }
 
@@ -106,7 +106,7 @@ class LessonTest {
         assertThat(play("old-leader", "ok ok rejected", "ok ok a=1 WRONG")
                         .quorate()
                         .at(2))
-                .filteredOn(WorkerScene.ReplicaView::leads)
+                .filteredOn(RecordedWorker.ReplicaView::leads)
                 .hasSize(2);
     }
 
@@ -115,7 +115,7 @@ class LessonTest {
         Played played = play("lease", "ok( a=1)+ ok rejected", "ok( a=1)+ ok a=1 WRONG");
 
         assertThat(played.quorate().at(2))
-                .filteredOn(WorkerScene.ReplicaView::holdsBack)
+                .filteredOn(RecordedWorker.ReplicaView::holdsBack)
                 .hasSize(2);
         assertThat(List.of(
                         played.quorate().hasLeaseAt(2),
@@ -130,7 +130,7 @@ class LessonTest {
 
         assertThat(played.quorate().said()).anyMatch(text -> text.contains("its disk is stale"));
         assertThat(played.quorate().at(4))
-                .extracting(WorkerScene.ReplicaView::value)
+                .extracting(RecordedWorker.ReplicaView::value)
                 .containsExactly("2", "2", "2");
     }
 
@@ -139,10 +139,10 @@ class LessonTest {
         Played played = play("unknown", "ok unknown a=2 unknown a=2 a=2", "ok unknown a=2 unknown a=3 a=2 WRONG");
 
         assertThat(played.quorate().at(5))
-                .flatMap(WorkerScene.ReplicaView::log)
+                .flatMap(RecordedWorker.ReplicaView::log)
                 .anyMatch(slot -> slot.text().equals("a=3") && slot.onDisk());
         assertThat(played.quorate().at(6))
-                .flatMap(WorkerScene.ReplicaView::log)
+                .flatMap(RecordedWorker.ReplicaView::log)
                 .noneMatch(slot -> slot.text().equals("a=3"));
     }
 
@@ -159,7 +159,7 @@ class LessonTest {
         Played played = play("healing", "ok( a=1){4}", "ok( a=1){4}");
 
         for (Side side : List.of(played.quorate(), played.beside())) {
-            assertThat(side.at(4)).extracting(WorkerScene.ReplicaView::value).containsExactly("1", "1", "1");
+            assertThat(side.at(4)).extracting(RecordedWorker.ReplicaView::value).containsExactly("1", "1", "1");
             assertThat(side.stops().get(3).at() - side.stops().get(2).at()).isLessThan(10_000);
         }
     }

@@ -93,7 +93,8 @@ final class JournaledRecords {
 
     /** Makes a journaled batch visible. */
     void apply(Map<Bytes, Optional<Record>> written) {
-        written.forEach((key, record) -> record.ifPresentOrElse(found -> records.put(key, found), () -> records.remove(key)));
+        written.forEach(
+                (key, record) -> record.ifPresentOrElse(found -> records.put(key, found), () -> records.remove(key)));
     }
 
     void delete() throws IOException {

@@ -1,12 +1,12 @@
 package io.quorate.server.store.json;
 
-import io.quorate.core.collection.CollectionType;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
@@ -132,7 +132,8 @@ final class JsonRecords {
             }
             Record record = record(file);
             if (CollectionType.of(record.value()).isPresent()) {
-                throw new MalformedException("the file is part of a Redis collection; export it from the running cluster");
+                throw new MalformedException(
+                        "the file is part of a Redis collection; export it from the running cluster");
             }
             return Optional.of(new KeyedRecord(foreignKey(name, file), record));
         } catch (IOException | MalformedJsonException | DateTimeException | IllegalArgumentException e) {

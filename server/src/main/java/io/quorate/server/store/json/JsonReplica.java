@@ -84,15 +84,18 @@ final class JsonReplica {
         if (current != null && GenerationRule.replaces(current, next)) {
             delete(next.present() ? ReplicaMeta.dropped(partition, current.generation(), next.term()) : next);
         }
-        List<StoredChange> keyChanges = withDeletions(cleared, changes.stream().filter(change -> change.space() == Space.KEYS).toList());
+        List<StoredChange> keyChanges = withDeletions(
+                cleared,
+                changes.stream().filter(change -> change.space() == Space.KEYS).toList());
         for (int from = 0; from < keyChanges.size(); from += CHUNK) {
             writeFiles(keyChanges.subList(from, Math.min(keyChanges.size(), from + CHUNK)));
         }
-        writeJournaled(cleared, changes.stream().filter(change -> change.space() != Space.KEYS).toList());
+        writeJournaled(
+                cleared,
+                changes.stream().filter(change -> change.space() != Space.KEYS).toList());
         meta = next;
         return true;
     }
-
 
     private List<StoredChange> withDeletions(KeyRanges cleared, List<StoredChange> changes) {
         if (cleared.isEmpty()) {

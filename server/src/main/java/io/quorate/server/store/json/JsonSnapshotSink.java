@@ -68,7 +68,8 @@ final class JsonSnapshotSink implements SnapshotSink {
                     contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
                     added.add(key);
                 }
-                case IDEMPOTENCY, PAGES -> idempotencyPuts.put(JournaledRecords.journalKey(pair.space(), key), Optional.of(record));
+                case IDEMPOTENCY, PAGES ->
+                    idempotencyPuts.put(JournaledRecords.journalKey(pair.space(), key), Optional.of(record));
             }
         }
         DurableFiles.writeAll(contents);

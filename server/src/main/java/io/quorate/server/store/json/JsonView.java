@@ -17,10 +17,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +26,7 @@ import java.util.stream.Stream;
  *
  * @param root the store directory, for error messages
  */
-record JsonView(
-        int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> journaled, long sizeBytes) {
+record JsonView(int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> journaled, long sizeBytes) {
     static JsonView of(
             int partition, Collection<Bytes> keys, List<KeyRecord> journaled, JsonLayout layout, Path directory)
             throws IOException {

@@ -1,6 +1,5 @@
 package io.quorate.server.store.json;
 
-import java.util.Optional;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** A replica's key files and key set. Allows concurrent readers, but writes need exclusive access. */

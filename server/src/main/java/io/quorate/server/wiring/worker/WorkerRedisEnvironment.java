@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.server.store.json.JsonStore;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
@@ -14,6 +13,7 @@ import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
+import io.quorate.server.store.json.JsonStore;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;

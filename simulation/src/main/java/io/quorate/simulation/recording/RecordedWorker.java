@@ -3,7 +3,7 @@ package io.quorate.simulation.recording;
 import java.util.List;
 
 /** The visible state of a worker at one moment. */
-public record WorkerScene(State state, boolean diskFull, boolean diskSlow, ReplicaView copy) {
+public record RecordedWorker(State state, boolean diskFull, boolean diskSlow, ReplicaView copy) {
     public enum State {
         UP,
         PAUSED,

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
@@ -6,8 +6,8 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.PublishLatency;
 import io.quorate.benchmarks.load.Timing;
-import io.quorate.benchmarks.peers.RedisWorkload.Rival;
 import io.quorate.benchmarks.report.RedisReport;
+import io.quorate.benchmarks.stores.RedisWorkload.Rival;
 import io.quorate.benchmarks.wire.RedisWire;
 import io.quorate.benchmarks.wire.RedisWrite;
 import io.quorate.benchmarks.wire.Wait;

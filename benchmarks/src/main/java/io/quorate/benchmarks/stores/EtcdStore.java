@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
@@ -43,7 +43,7 @@ final class EtcdStore {
                 .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
                 .toList());
         WireFactory wires = slots -> new EtcdWire(workspace.content(), slots);
-        return new PeerStore(ETCD.text(), processes, LoadGenerator.over(routing, wires, workspace.keys()));
+        return new ExternalStore(ETCD.text(), processes, LoadGenerator.over(routing, wires, workspace.keys()));
     }
 
     private static String url(int port) {

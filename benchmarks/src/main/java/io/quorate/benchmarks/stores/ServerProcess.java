@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import io.quorate.cli.Pause;
 import java.io.File;

@@ -15,17 +15,17 @@ import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.recording.WorkerScene.EntryView;
-import io.quorate.simulation.recording.WorkerScene.ReplicaView;
-import io.quorate.simulation.recording.WorkerScene.Role;
-import io.quorate.simulation.recording.WorkerScene.State;
+import io.quorate.simulation.recording.RecordedWorker.EntryView;
+import io.quorate.simulation.recording.RecordedWorker.ReplicaView;
+import io.quorate.simulation.recording.RecordedWorker.Role;
+import io.quorate.simulation.recording.RecordedWorker.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the scenes of one partition from the cores of a simulated cluster. */
-final class SceneReader {
+/** Builds the views of one partition from the cores of a simulated cluster. */
+final class ViewReader {
     private static final int ENTRIES_SHOWN = 5;
     /** A lease that lasts longer than this is treated as infinite. */
     private static final long MAX_LEASE_NANOS = 10_000 * Now.NANOS_PER_MILLI;
@@ -39,16 +39,16 @@ final class SceneReader {
     private final RecordingBuilder recording;
     private final Map<String, Cached> cache = new HashMap<>();
 
-    SceneReader(SimulatedCluster cluster, int partition, Optional<Bytes> key, RecordingBuilder recording) {
+    ViewReader(SimulatedCluster cluster, int partition, Optional<Bytes> key, RecordingBuilder recording) {
         this.cluster = cluster;
         this.partition = partition;
         this.key = key;
         this.recording = recording;
     }
 
-    WorkerScene of(SimulatedWorker worker) {
+    RecordedWorker of(SimulatedWorker worker) {
         State state = worker.isPaused() ? State.PAUSED : State.UP;
-        return new WorkerScene(
+        return new RecordedWorker(
                 worker.isUp() ? state : State.DOWN, worker.diskIsFull(), worker.diskIsSlow(), replica(worker));
     }
 
@@ -59,7 +59,7 @@ final class SceneReader {
         if (last == null || last.changes() != changes) {
             Optional<ReplicaView> view = worker.isUp()
                     ? worker.inspect(partition).map(replica -> running(worker, replica))
-                    : worker.recoverable(partition).map(SceneReader::stopped);
+                    : worker.recoverable(partition).map(ViewReader::stopped);
             last = new Cached(changes, view.orElse(ReplicaView.NONE));
             cache.put(worker.id, last);
         }
@@ -133,12 +133,12 @@ final class SceneReader {
         return Math.round(recording.after(worker.clock.until(holds)) * 1e3) / 1e3;
     }
 
-    ClusterScene ofCluster() {
+    RecordedCluster ofCluster() {
         Optional<PartitionState> state = committedState();
         Optional<Configuration> configuration = state.map(PartitionState::configuration);
         List<WorkerView> workers =
                 active().map(core -> core.workers(cluster.time.now())).orElse(List.of());
-        return new ClusterScene(
+        return new RecordedCluster(
                 active().isPresent(),
                 state.map(PartitionState::term).orElse(0L),
                 state.flatMap(PartitionState::elected)
@@ -150,7 +150,7 @@ final class SceneReader {
                 withStatus(WorkerView.Status.SUSPECTED, workers),
                 withStatus(WorkerView.Status.DOWN, workers),
                 cluster.network.cuts(),
-                cluster.network.slowerThan(ClusterScene.SLOW_MICROS));
+                cluster.network.slowerThan(RecordedCluster.SLOW_MICROS));
     }
 
     private static List<String> withStatus(WorkerView.Status status, List<WorkerView> workers) {

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 /** The stores that are compared. */
 public enum StoreKind {

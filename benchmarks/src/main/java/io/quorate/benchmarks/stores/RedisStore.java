@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
@@ -40,7 +40,8 @@ final class RedisStore {
         processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == replicas);
         Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         WireFactory wires = slots -> new RedisWire(workspace.content(), wait);
-        return new PeerStore(version(program, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
+        return new ExternalStore(
+                version(program, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
     }
 
     /** Returns the strongest guarantee that the installed server offers with this many replicas. */

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

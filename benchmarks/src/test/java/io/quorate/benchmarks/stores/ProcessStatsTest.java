@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,10 @@
-package io.quorate.benchmarks.peers;
+package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.LoadGenerator;
 import java.util.List;
 
 /** A running etcd or Redis cluster, which has only one access path. */
-record PeerStore(String version, List<ServerProcess> servers, LoadGenerator generator) implements Store {
+record ExternalStore(String version, List<ServerProcess> servers, LoadGenerator generator) implements Store {
     @Override
     public LoadGenerator generator(Subject subject) {
         return generator;

@@ -11,7 +11,7 @@ import java.util.List;
  * @param cut links, each as {@code from>to}
  * @param slow links, in the same form
  */
-public record ClusterScene(
+public record RecordedCluster(
         boolean active,
         long term,
         String leader,
