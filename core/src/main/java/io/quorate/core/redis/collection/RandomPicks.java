@@ -1,5 +1,6 @@
 package io.quorate.core.redis.collection;
 
+import java.util.stream.LongStream;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
@@ -73,9 +73,9 @@ record RandomPicks(long count, boolean withValues) {
             return dictionary.range(0, size);
         }
         int picks = (int) Math.min(Math.abs(count), Budget.MAX_ELEMENTS + 1L);
-        SplittableRandom random = new SplittableRandom(keyspace.context().environment().randomSeed());
+        Bytes seed = Bytes.utf8(Integer.toString(keyspace.context().environment().randomSeed()));
         Collection<Long> positions =
-                count < 0 ? random.longs(picks, 0, size).boxed().toList() : distinct(picks, size, random);
+                count < 0 ? LongStream.range(0, picks).mapToObj(index -> draw(seed, index, size)).toList() : distinct(picks, size, seed);
         Map<Long, Item> read = new HashMap<>();
         List<Item> items = Elements.map(
                 positions,
@@ -87,11 +87,16 @@ record RandomPicks(long count, boolean withValues) {
         return keyspace.budget().isExceeded() ? List.of() : items;
     }
 
+    /** Returns one of a sequence of pseudorandom numbers below a bound. */
+    private static long draw(Bytes seed, long index, long bound) {
+        return Math.unsignedMultiplyHigh(seed.hash(index), bound);
+    }
+
     /** Floyd's algorithm; see Bentley and Floyd, "A sample of brilliance", CACM 30(9), 1987. */
-    private static Set<Long> distinct(int picks, long size, SplittableRandom random) {
+    private static Set<Long> distinct(int picks, long size, Bytes seed) {
         Set<Long> positions = new LinkedHashSet<>();
         for (long last = size - picks; last < size; last++) {
-            if (!positions.add(random.nextLong(last + 1))) {
+            if (!positions.add(draw(seed, last, last + 1))) {
                 positions.add(last);
             }
         }
