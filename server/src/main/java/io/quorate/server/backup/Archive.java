@@ -20,6 +20,7 @@ import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.Codecs;
 import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.KeyRecordsV1;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.MalformedException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -264,23 +265,32 @@ public final class Archive {
                 Locale.ROOT, "%s/%013d-%016x", directory, System.currentTimeMillis(), new SecureRandom().nextLong());
     }
 
-    /** Returns the client keys of a full backup in ascending order, holding one part in memory at a time. */
-    Iterator<KeyedRecord> records(FullCopy copy) {
+    /** Returns the records of a full backup by space and key, holding one part in memory at a time. */
+    Iterator<KeyRecord> records(FullCopy copy) {
         return copy.fileNames().stream()
                 .flatMap(part -> read(part, Archive::recordsOfPart).stream())
                 .iterator();
     }
 
-    private static List<KeyedRecord> recordsOfPart(ByteReader in) {
-        List<KeyedRecord> records = new ArrayList<>();
+    /** Returns the records of one space in key order. The parts after that space are not read. */
+    Iterator<KeyedRecord> records(FullCopy copy, Space space) {
+        return stream(records(copy))
+                .takeWhile(each -> each.space().compareTo(space) <= 0)
+                .filter(each -> each.space() == space)
+                .map(each -> new KeyedRecord(each.key(), each.record()))
+                .iterator();
+    }
+
+    private static List<KeyRecord> recordsOfPart(ByteReader in) {
+        List<KeyRecord> records = new ArrayList<>();
         while (in.remaining() > 0) {
-            KeyRecordsV1.read(in.bytes(BackupFormatV1.MAX_BYTES)).forEachRemaining(pair -> {
-                if (pair.space() == Space.KEYS) {
-                    records.add(new KeyedRecord(pair.key(), pair.record()));
-                }
-            });
+            KeyRecordsV1.read(in.bytes(BackupFormatV1.MAX_BYTES)).forEachRemaining(records::add);
         }
         return records;
+    }
+
+    private static <T> Stream<T> stream(Iterator<T> elements) {
+        return Stream.generate(() -> elements).takeWhile(Iterator::hasNext).map(Iterator::next);
     }
 
     /** Passes each entry of the incremental backups, with its partition, to the consumer on the calling thread. */

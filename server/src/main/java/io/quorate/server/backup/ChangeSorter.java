@@ -74,11 +74,7 @@ final class ChangeSorter implements AutoCloseable {
     private void spill(int lastFiles, int merges) {
         List<SortedFile> merged = files.subList(files.size() - lastFiles, files.size());
         try {
-            FileChannel file = FileChannel.open(
-                    Files.createTempFile(directory, "restore", null),
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DELETE_ON_CLOSE);
+            FileChannel file = temporaryFile(directory);
             long items = write(merge(merged), file);
             close(merged);
             files.add(new SortedFile(file.position(0), items, merges));
@@ -87,6 +83,14 @@ final class ChangeSorter implements AutoCloseable {
         }
         memory.clear();
         bytes = 0;
+    }
+
+    static FileChannel temporaryFile(Path directory) throws IOException {
+        return FileChannel.open(
+                Files.createTempFile(directory, "restore", null),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     private static long write(Supplier<Optional<Item>> items, FileChannel file) throws IOException {

@@ -7,10 +7,12 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.backup.BackupFile.FullCopy;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.Space;
 import io.quorate.core.replica.state.Positions;
 import java.util.Iterator;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The history of one key in a backup. */
+/** The history of one key in a backup. A version of a collection is its summary. */
 public final class KeyVersions {
     public enum Event {
         PUT,
@@ -53,7 +55,7 @@ public final class KeyVersions {
         });
         catalog.files().forEach(file -> {
             if (file instanceof FullCopy copy && copy.partition() == partition) {
-                found.collect(copy, catalog.archive.records(copy));
+                found.collect(copy, catalog.archive.records(copy, Space.KEYS));
             }
         });
         return found.inOrder();
@@ -86,7 +88,8 @@ public final class KeyVersions {
         remove(copy.position(), copy.clockOffset().toWallTime(copy.logTimeMillis()), Event.GONE);
     }
 
-    private void put(Record record, long millis) {
+    private void put(Record stored, long millis) {
+        Record record = StoredCollection.summarize(stored);
         puts.putIfAbsent(record.revision(), new Version(record.revision(), millis, Event.PUT, Optional.of(record)));
         if (puts.size() > limit) {
             puts.pollFirstEntry();

@@ -2,14 +2,21 @@ package io.quorate.server.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Record;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
+import io.quorate.core.log.Space;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.RecordCodecV1;
+import io.quorate.server.backup.ChangeSorter.Item;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -18,8 +25,8 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,12 +37,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs the keys of some partitions at a restore point by applying later changes to each partition's full
- * backup. Incremental backups mix partitions, so all required ones are read once, up front. Records are returned with
+ * Reconstructs the keys and pages of some partitions at a restore point by applying later changes to each partition's full
+ * backup. Incremental backups mix partitions, so all required ones are read once, up front. Keys are returned with
  * wall-clock times. Not thread-safe.
  */
 public final class Replay implements AutoCloseable {
     private static final long SORT_BYTES = 16 << 20;
+
+    /** An expiry time that has passed by any clock. */
+    private static final long LONG_AGO_MILLIS = 1;
+
+    /** The last change to each key of one space, by partition and key. */
+    private static final class Changes {
+        final Space space;
+        final ChangeSorter sorter;
+        Optional<Item> next = Optional.empty();
+        private Supplier<Optional<Item>> sorted = Optional::empty;
+
+        Changes(Space space, Path scratch) {
+            this.space = space;
+            this.sorter = new ChangeSorter(scratch, SORT_BYTES);
+        }
+
+        void sort() {
+            sorted = sorter.sorted();
+            advance();
+        }
+
+        void advance() {
+            next = sorted.get();
+        }
+    }
 
     private static final class Partition {
         final Coverage.Chain chain;
@@ -48,10 +80,23 @@ public final class Replay implements AutoCloseable {
         /** The entries read so far, by distance from the full backup. */
         final BitSet read = new BitSet();
 
+        /** Whether any key that has been merged owns pages. */
+        boolean hasPages;
+
         Partition(Coverage.Chain chain) {
             this.chain = chain;
             this.logTimeMillis = chain.copy().logTimeMillis();
             this.offset = chain.copy().clockOffset();
+        }
+
+        boolean isExpired(Record record) {
+            return record.expiredAt(logTimeMillis);
+        }
+
+        Record restored(Record record) {
+            return isExpired(record)
+                    ? new Record(record.value(), record.revision(), 0, LONG_AGO_MILLIS, record.origin())
+                    : offset.toWallTime(record);
         }
 
         /** Whether a clear has removed what the key held at that index. */
@@ -66,15 +111,20 @@ public final class Replay implements AutoCloseable {
     private final Archive archive;
     private final Bytes prefix;
     private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
-    private final ChangeSorter changes;
-    private final Supplier<Optional<ChangeSorter.Item>> sorted;
-    private Optional<ChangeSorter.Item> change;
+    private final Partitioning partitioning;
+    private final Changes keys;
+    private final Changes pages;
+    private final PageFile pageFile;
+    private int partitionInFile = -1;
 
-    /** @param scratch a directory with space for the changes since the full backups */
+    /** @param scratch a directory with space for the changes since the full backups, and for one partition's pages */
     public Replay(Catalog catalog, RestorePoint point, Collection<Integer> selected, Bytes prefix, Path scratch) {
         this.archive = catalog.archive;
         this.prefix = prefix;
-        this.changes = new ChangeSorter(scratch, SORT_BYTES);
+        this.partitioning = new Partitioning(point.positions().size());
+        this.keys = new Changes(Space.KEYS, scratch);
+        this.pages = new Changes(Space.PAGES, scratch);
+        this.pageFile = new PageFile(scratch);
         for (int number : selected) {
             partitions.put(
                     number,
@@ -91,10 +141,10 @@ public final class Replay implements AutoCloseable {
                     throw gap(catalog, number);
                 }
             });
-            this.sorted = changes.sorted();
-            this.change = sorted.get();
+            keys.sort();
+            pages.sort();
         } catch (RuntimeException e) {
-            changes.close();
+            close();
             throw e;
         }
     }
@@ -135,84 +185,142 @@ public final class Replay implements AutoCloseable {
         partition.read.set(offset);
         partition.logTimeMillis = Math.max(partition.logTimeMillis, entry.logTimeMillis());
         for (Change each : entry.changes()) {
-            if (each instanceof Change.Clear(KeyRanges keys)) {
-                partition.clears.merge(keys, entry.index(), Math::max);
+            switch (each) {
+                case Change.Clear(KeyRanges cleared) -> partition.clears.merge(cleared, entry.index(), Math::max);
+                case Change.PutPage put ->
+                    pages.sorter.add(new Item(number, put.key(), entry.index(), RecordCodecV1.encode(put.record())));
+                case Change.DeletePage(Bytes key) ->
+                    pages.sorter.add(new Item(number, key, entry.index(), Bytes.EMPTY));
+                default ->
+                    each.clientKey()
+                            .filter(key -> key.startsWith(prefix))
+                            .ifPresent(key -> keys.sorter.add(new Item(
+                                    number,
+                                    key,
+                                    entry.index(),
+                                    each instanceof Change.Put put
+                                            ? RecordCodecV1.encode(put.record())
+                                            : Bytes.EMPTY)));
             }
-            each.clientKey()
-                    .filter(key -> key.startsWith(prefix))
-                    .ifPresent(key -> changes.add(new ChangeSorter.Item(
-                            number,
-                            key,
-                            entry.index(),
-                            each instanceof Change.Put put ? RecordCodecV1.encode(put.record()) : Bytes.EMPTY)));
         }
     }
 
-    /** Returns the records of one partition in key order. Partitions must be requested in ascending order. */
-    public Iterator<KeyedRecord> records(int partition) {
-        return records(List.of(partition));
-    }
-
-    /** Returns all records, ordered by partition and key. */
-    public Iterator<KeyedRecord> records() {
-        return records(partitions.keySet());
-    }
-
-    private Iterator<KeyedRecord> records(Collection<Integer> numbers) {
-        Deque<Merge> left = new ArrayDeque<>(numbers.stream().map(Merge::new).toList());
-        Supplier<Optional<KeyedRecord>> next = () -> {
-            while (!left.isEmpty()) {
-                Optional<KeyedRecord> record = left.getFirst().next();
-                if (record.isPresent()) {
-                    return record;
-                }
-                left.removeFirst();
-            }
-            return Optional.empty();
-        };
-        return Stream.generate(next)
-                .takeWhile(Optional::isPresent)
-                .map(Optional::get)
+    /**
+     * Returns the records of one partition as a snapshot has them: the keys, then the pages. Partitions must be requested
+     * in ascending order.
+     *
+     * <p>An expired key that owns pages is included, so that the restored cluster removes both.
+     */
+    public Iterator<KeyRecord> snapshot(int number) {
+        Partition partition = partition(number);
+        Stream<KeyRecord> kept = untilEmpty(new Merge(number, keys)::next)
+                .filter(each -> !partition.isExpired(each.record()) || ownsPages(each.record()))
+                .map(each -> new KeyRecord(Space.KEYS, each.key(), partition.restored(each.record())));
+        Merge owned = new Merge(number, pages);
+        return Stream.concat(kept, untilEmpty(() -> partition.hasPages ? owned.next() : Optional.empty()))
                 .iterator();
     }
 
-    /** Merges a partition's full backup with its sorted changes. */
+    /** Returns all unexpired keys, ordered by partition and key. Pass those of collections to {@link #open}. */
+    public Iterator<KeyedRecord> records() {
+        // The iterator of a flattened stream would buffer a whole partition.
+        Deque<Integer> left = new ArrayDeque<>(partitions.keySet());
+        return new Iterator<>() {
+            private Iterator<KeyedRecord> current = Collections.emptyIterator();
+
+            @Override
+            public boolean hasNext() {
+                while (!current.hasNext() && !left.isEmpty()) {
+                    current = records(left.removeFirst());
+                }
+                return current.hasNext();
+            }
+
+            @Override
+            public KeyedRecord next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return current.next();
+            }
+        };
+    }
+
+    private Iterator<KeyedRecord> records(int number) {
+        Partition partition = partition(number);
+        return untilEmpty(new Merge(number, keys)::next)
+                .filter(each -> each.key().startsWith(prefix) && !partition.isExpired(each.record()))
+                .map(each -> new KeyedRecord(each.key(), partition.restored(each.record())))
+                .iterator();
+    }
+
+    /**
+     * Opens a collection that {@link #records} has returned. It can be read until a later one is opened; an earlier one
+     * can no longer be opened. It keeps the pages that it has read, so open a large one again for each part.
+     */
+    public StoredCollection open(KeyedRecord collection) {
+        int number = partitioning.of(collection.key());
+        if (number != partitionInFile && ownsPages(collection.record())) {
+            pageFile.fill(untilEmpty(new Merge(number, pages)::next).iterator());
+            partitionInFile = number;
+        }
+        return StoredCollection.open(collection.record().value(), pageFile);
+    }
+
+    private static boolean ownsPages(Record record) {
+        return !StoredCollection.idOf(record.value()).isEmpty();
+    }
+
+    private Partition partition(int number) {
+        return Objects.requireNonNull(partitions.get(number));
+    }
+
+    private static Stream<KeyRecord> untilEmpty(Supplier<Optional<KeyRecord>> next) {
+        return Stream.generate(next).takeWhile(Optional::isPresent).map(Optional::get);
+    }
+
+    /** Merges one space of a partition's full backup with its sorted changes. */
     private final class Merge {
         private final int number;
         private final Partition partition;
+        private final Changes changes;
         private final Iterator<KeyedRecord> copy;
         private @Nullable KeyedRecord copied;
 
-        Merge(int number) {
+        /** The last ID that was dropped. Its pages follow it directly, and no later entry writes any. */
+        private @Nullable Bytes dropped;
+
+        Merge(int number, Changes changes) {
             this.number = number;
-            this.partition = Objects.requireNonNull(partitions.get(number));
+            this.partition = partition(number);
+            this.changes = changes;
             this.copy = partition.clears.containsKey(KeyRanges.ALL)
                     ? Collections.emptyIterator()
-                    : archive.records(partition.chain.copy());
+                    : archive.records(partition.chain.copy(), changes.space);
+            while (changes.next.isPresent() && changes.next.get().partition() < number) {
+                changes.advance();
+            }
         }
 
-        Optional<KeyedRecord> next() {
-            while (change.isPresent() && change.get().partition() < number) {
-                change = sorted.get();
-            }
+        Optional<KeyRecord> next() {
             while (copied != null || copy.hasNext() || ownChange().isPresent()) {
-                Optional<KeyedRecord> found = step().filter(each ->
-                        each.key().startsWith(prefix) && !each.record().expiredAt(partition.logTimeMillis));
-                if (found.isPresent()) {
-                    return found.map(partition.offset::toWallTime);
+                Optional<KeyedRecord> found = step();
+                if (found.isPresent() && (dropped == null || !found.get().key().startsWith(dropped))) {
+                    partition.hasPages |= ownsPages(found.get().record());
+                    return found.map(each -> new KeyRecord(changes.space, each.key(), each.record()));
                 }
             }
             return Optional.empty();
         }
 
-        private Optional<ChangeSorter.Item> ownChange() {
-            return change.filter(item -> item.partition() == number);
+        private Optional<Item> ownChange() {
+            return changes.next.filter(item -> item.partition() == number);
         }
 
         /** Consumes the smallest remaining key. Returns empty if that key was removed. */
         private Optional<KeyedRecord> step() {
             KeyedRecord old = copied == null && copy.hasNext() ? copy.next() : copied;
-            Optional<ChangeSorter.Item> own = ownChange();
+            Optional<Item> own = ownChange();
             int order = old == null
                     ? 1
                     : own.map(item -> old.key().compareTo(item.key())).orElse(-1);
@@ -222,7 +330,10 @@ public final class Replay implements AutoCloseable {
                         .filter(each -> !partition.isCleared(
                                 each.key(), partition.chain.copy().position().index()));
             }
-            change = sorted.get();
+            changes.advance();
+            dropped = own.map(Item::key)
+                    .filter(key -> PageKeys.isId(changes.space, key))
+                    .orElse(dropped);
             return own.filter(item -> !partition.isCleared(item.key(), item.index())
                             && !item.record().isEmpty())
                     .map(item -> new KeyedRecord(item.key(), RecordCodecV1.decode(item.record())));
@@ -231,6 +342,8 @@ public final class Replay implements AutoCloseable {
 
     @Override
     public void close() {
-        changes.close();
+        keys.sorter.close();
+        pages.sorter.close();
+        pageFile.close();
     }
 }

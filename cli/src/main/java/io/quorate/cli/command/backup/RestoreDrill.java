@@ -18,6 +18,7 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.server.access.Secrets;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
@@ -211,7 +212,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     }
 
     private static ListedKey listed(KeyedRecord each) {
-        Record record = each.record();
+        Record record = StoredCollection.summarize(each.record());
         return new ListedKey(
                 each.key(),
                 Optional.of(record.value()),

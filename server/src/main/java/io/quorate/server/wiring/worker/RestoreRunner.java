@@ -1,11 +1,12 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
@@ -13,6 +14,7 @@ import io.quorate.core.message.BackupMessage.RestoreRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
 import io.quorate.core.wire.KeyRecordsV1;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.worker.ReplicaBackupService;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupException;
@@ -57,6 +59,7 @@ final class RestoreRunner {
         final Set<Integer> done = ConcurrentHashMap.newKeySet();
         volatile List<Integer> ready = List.of();
         final AtomicBoolean logNotEmpty = new AtomicBoolean();
+        volatile int level;
         volatile String problem = "";
         long failedNanos;
 
@@ -69,6 +72,7 @@ final class RestoreRunner {
     private final WorkerDisk disk;
     private final SnapshotReader snapshots;
     private final BackupSecrets secrets;
+    private final StorageKind storage;
     private final Consumer<RestoreProgress> controller;
     private final BackgroundTask task;
     private final BlockingQueue<Replication.Reply> replies = new LinkedBlockingQueue<>(Limits.MAX_PARTITIONS);
@@ -80,12 +84,13 @@ final class RestoreRunner {
             WorkerLoop loop,
             WorkerDisk disk,
             SnapshotReader snapshots,
-            BackupSecrets secrets,
+            WorkerOptions options,
             Consumer<RestoreProgress> controller) {
         this.loop = loop;
         this.disk = disk;
         this.snapshots = snapshots;
-        this.secrets = secrets;
+        this.secrets = options.backupSecrets();
+        this.storage = options.storage();
         this.controller = controller;
         this.task = new BackgroundTask(disk.member().worker(), "restore", () -> stage.ifPresent(this::work));
     }
@@ -97,6 +102,7 @@ final class RestoreRunner {
         if (request.partitions().stream().anyMatch(partition -> replicas.logConflictsWith(restore, partition))) {
             present.logNotEmpty.set(true);
         }
+        present.level = loop.core().level();
         present.ready = request.partitions().stream()
                 .filter(partition -> replicas.isReadyFor(restore, partition))
                 .toList();
@@ -124,6 +130,11 @@ final class RestoreRunner {
                 Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
                 catalog.retryingWithoutLostFiles(() -> install(current, catalog, restorePoint, remaining));
             } else {
+                if (current.restore.stage() == Restore.Stage.CHECKING
+                        && whyNoCollections(current).isPresent()) {
+                    Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
+                    catalog.retryingWithoutLostFiles(() -> checkRecords(current, catalog, restorePoint, remaining));
+                }
                 remaining.forEach(partition -> checkEmpty(current, partition));
             }
         } catch (RuntimeException | LinkageError e) {
@@ -131,6 +142,40 @@ final class RestoreRunner {
             current.failedNanos = loop.now().monotonicNanos();
         }
         loop.post(_ -> report(current));
+    }
+
+    private Optional<String> whyNoCollections(Stage current) {
+        if (storage == StorageKind.JSON) {
+            return Optional.of("the JSON store cannot hold: restore into a cluster with STORAGE=rocksdb");
+        }
+        return current.level < FeatureLevel.V0_3
+                ? Optional.of("need feature level " + FeatureLevel.V0_3 + ": upgrade every node first")
+                : Optional.empty();
+    }
+
+    /** Reads all that would be installed, while the restore can still be refused. */
+    private Stage checkRecords(Stage current, Catalog catalog, RestorePoint restorePoint, List<Integer> partitions) {
+        try (Replay replay = new Replay(catalog, restorePoint, partitions, Bytes.EMPTY, disk.internal("."))) {
+            partitions.forEach(
+                    partition -> storable(current, replay.snapshot(partition)).forEachRemaining(_ -> {}));
+        }
+        return current;
+    }
+
+    /** Returns the same records, but throws at a collection that this worker must not store. */
+    private Iterator<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
+        Optional<String> refusal = whyNoCollections(current);
+        return Stream.generate(() -> records)
+                .takeWhile(Iterator::hasNext)
+                .map(rest -> {
+                    KeyRecord next = rest.next();
+                    if (refusal.isPresent()
+                            && CollectionType.of(next.record().value()).isPresent()) {
+                        throw new BackupException("the backup has Redis collections, which " + refusal.get());
+                    }
+                    return next;
+                })
+                .iterator();
     }
 
     /** Reads only the first record: client keys come first in a snapshot. */
@@ -160,15 +205,8 @@ final class RestoreRunner {
     }
 
     private void install(Stage current, int partition, Replay replay) {
-        Iterator<KeyedRecord> records = replay.records(partition);
-        ChunkedSnapshotSource chunks = new ChunkedSnapshotSource(
-                Stream.generate(() -> records)
-                        .takeWhile(Iterator::hasNext)
-                        .map(Iterator::next)
-                        .map(each -> new KeyRecordsV1.KeyRecord(Space.KEYS, each.key(), each.record()))
-                        .iterator(),
-                0,
-                () -> {});
+        ChunkedSnapshotSource chunks =
+                new ChunkedSnapshotSource(storable(current, replay.snapshot(partition)), 0, () -> {});
         LogPosition position = current.restore.position();
         transfer++;
         for (int sequence = 0; stage.equals(Optional.of(current)); sequence++) {

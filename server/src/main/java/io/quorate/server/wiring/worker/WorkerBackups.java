@@ -24,7 +24,7 @@ final class WorkerBackups {
 
         this.links = links;
         this.uploader = new BackupUploader(disk.member().worker(), disk.internal("spool"), options, store);
-        this.restorer = new RestoreRunner(loop, disk, store.snapshots, options.backupSecrets(), this::reply);
+        this.restorer = new RestoreRunner(loop, disk, store.snapshots, options, this::reply);
     }
 
     void received(String from, BackupMessage message, ReplicaBackupService replicas) {
