@@ -1,0 +1,105 @@
+package io.quorate.core.redis.stream;
+
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** The options of XADD, and those of XTRIM, which are a subset. */
+final class AddOptions {
+
+    /** The entries that approximate trimming removes at most, unless LIMIT is given. */
+    private static final long DEFAULT_LIMIT = 100L * StoredStream.TRIM_BATCH;
+
+    private static final long ABSENT = -1;
+
+    private long maxLength = ABSENT;
+    private @Nullable StreamId minId;
+    private long limit = ABSENT;
+    private boolean isApproximate;
+    private boolean mayCreate = true;
+    private int index = 2;
+
+    /** Parses up to the first argument that is not an option. */
+    AddOptions(Arguments arguments, boolean isAdd) throws CommandException {
+        for (; index < arguments.count(); index++) {
+            String option = arguments.word(index);
+            boolean hasValue = index + 1 < arguments.count();
+            if (hasValue && (option.equals("MAXLEN") || option.equals("MINID"))) {
+                parseThreshold(arguments, option);
+            } else if (hasValue && option.equals("LIMIT")) {
+                limit = nonNegative(arguments, option);
+            } else if (isAdd && option.equals("NOMKSTREAM")) {
+                mayCreate = false;
+            } else if (isAdd) {
+                break;
+            } else {
+                throw Errors.syntax();
+            }
+        }
+    }
+
+    private void parseThreshold(Arguments arguments, String option) throws CommandException {
+        if (trims()) {
+            throw syntax("MAXLEN and MINID options at the same time are not compatible");
+        }
+        if (index + 2 < arguments.count()) {
+            isApproximate = StreamId.is(arguments.at(index + 1), '~');
+            index += isApproximate || StreamId.is(arguments.at(index + 1), '=') ? 1 : 0;
+        }
+        if (option.equals("MINID")) {
+            minId = StreamId.parse(arguments.at(++index));
+        } else {
+            maxLength = nonNegative(arguments, option);
+        }
+    }
+
+    private long nonNegative(Arguments arguments, String option) throws CommandException {
+        long number = arguments.integer(++index);
+        if (number < 0) {
+            throw new CommandException("ERR The " + option + " argument must be >= 0.");
+        }
+        return number;
+    }
+
+    /** Rejects options that do not go together. */
+    void check(boolean isAdd) throws CommandException {
+        if (limit > 0 && !trims()) {
+            throw syntax("LIMIT cannot be used without specifying a trimming strategy");
+        }
+        if (!isAdd && !trims()) {
+            throw syntax("XTRIM must be called with a trimming strategy");
+        }
+        if (limit != ABSENT && !isApproximate) {
+            throw syntax("LIMIT cannot be used without the special ~ option");
+        }
+    }
+
+    private static CommandException syntax(String reason) {
+        return new CommandException("ERR syntax error, " + reason);
+    }
+
+    private boolean trims() {
+        return maxLength != ABSENT || minId != null;
+    }
+
+    /** The index of the argument after the options. */
+    int end() {
+        return index;
+    }
+
+    boolean mayCreate() {
+        return mayCreate;
+    }
+
+    /** Returns the number of removed entries. Approximate trimming removes whole batches, or all entries. */
+    long trim(StoredStream stream) {
+        long count = minId != null ? stream.countBefore(minId) : trims() ? Math.max(0, stream.length() - maxLength) : 0;
+        if (isApproximate) {
+            count = limit == 0 ? count : Math.min(count, limit == ABSENT ? DEFAULT_LIMIT : limit);
+            count -= count == stream.length() ? 0 : count % StoredStream.TRIM_BATCH;
+        }
+        stream.removeOldest(count);
+        return count;
+    }
+}

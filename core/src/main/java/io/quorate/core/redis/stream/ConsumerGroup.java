@@ -1,0 +1,316 @@
+package io.quorate.core.redis.stream;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.Item;
+import io.quorate.core.collection.Packing;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.Tree;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer group of an opened stream. All groups share one tree, in which each list is a range of keys, so that it is
+ * counted in logarithmic time. Keys refer to a group by its number, which is at least 1:
+ * <pre>
+ * group    = 0x00 name                             -> number:varint lastId:id entriesRead+1:varint
+ * consumer = number:varint 0x00 name               -> seenMillis:varint activeMillis+1:varint
+ * pending  = number:varint 0x01 id                 -> consumer:string deliveredMillis:varint deliveries:varint
+ * owned    = number:varint 0x02 consumer:string id -> (empty)
+ * </pre>
+ */
+final class ConsumerGroup {
+
+    /** The pending entries of a group that one command adds, changes or removes. About this many fit into a log entry. */
+    static final int MAX_PENDING_CHANGES = 20_000;
+
+    /** A consumer's name is stored with each of its pending entries. */
+    static final int MAX_NAME_BYTES = 1_024;
+
+    /** A consumer that finds nothing is recorded as seen only this often, so that polling does not fill the log. */
+    static final long SEEN_INTERVAL_MILLIS = 1_000;
+
+    static final long NEVER = -1;
+
+    private static final int CONSUMERS = 0;
+    private static final int PENDING = 1;
+    private static final int OWNED = 2;
+    private static final int END = 3;
+    private static final Bytes GROUPS_END = Bytes.wrap(new byte[] {1});
+
+    /** @param activeMillis when it last received a pending entry, or {@link #NEVER} */
+    record Consumer(Bytes name, long seenMillis, long activeMillis) {}
+
+    /** An entry that was delivered and has not been acknowledged. */
+    record Pending(StreamId id, Bytes consumer, long deliveredMillis, long deliveries) {
+
+        long idleMillis(long nowMillis) {
+            return Math.max(0, nowMillis - deliveredMillis);
+        }
+    }
+
+    private final StoredStream stream;
+    private final Tree tree;
+    private final Bytes name;
+    private final long number;
+    private StreamId lastId = StreamId.MIN;
+    private long entriesRead;
+    private int pendingChanges;
+
+    private ConsumerGroup(StoredStream stream, Bytes name, long number) {
+        this.stream = stream;
+        this.tree = stream.groupTree();
+        this.name = name;
+        this.number = number;
+    }
+
+    /** Returns a new group, which {@link #moveTo} stores. */
+    static ConsumerGroup create(StoredStream stream, Bytes name) {
+        return new ConsumerGroup(stream, name, stream.newGroupNumber());
+    }
+
+    static Optional<ConsumerGroup> find(StoredStream stream, Bytes name) {
+        return stream.groupTree().find(groupKey(name)).map(value -> decode(stream, name, value));
+    }
+
+    static long count(StoredStream stream) {
+        return stream.groupTree().rank(GROUPS_END);
+    }
+
+    static List<ConsumerGroup> all(StoredStream stream) {
+        return stream.groupTree().range(0, count(stream)).stream()
+                .map(item -> decode(stream, item.key().slice(1, item.key().length()), item.value()))
+                .toList();
+    }
+
+    private static ConsumerGroup decode(StoredStream stream, Bytes name, Bytes value) {
+        ByteBuffer from = value.asBuffer();
+        ConsumerGroup group = new ConsumerGroup(stream, name, Packing.readVarint(from));
+        group.lastId = StreamId.read(from);
+        group.entriesRead = Packing.readVarint(from) - 1;
+        return group;
+    }
+
+    static void checkName(Bytes name) throws CommandException {
+        if (name.length() > MAX_NAME_BYTES) {
+            throw new CommandException(
+                    "ERR the name of a consumer or group is longer than " + MAX_NAME_BYTES + " bytes");
+        }
+    }
+
+    Bytes name() {
+        return name;
+    }
+
+    /** The ID after which entries are new to the group. */
+    StreamId lastId() {
+        return lastId;
+    }
+
+    /** The number of entries that were ever added up to {@link #lastId}, or {@link StoredStream#UNKNOWN}. */
+    long entriesRead() {
+        return entriesRead;
+    }
+
+    /** Returns the number of entries that the group has yet to deliver, unless deletions have made it unknown. */
+    OptionalLong lag() {
+        long read = stream.entriesAdded() == 0 || !isCountValid(lastId) ? stream.addedThrough(lastId) : entriesRead;
+        return read == StoredStream.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(stream.entriesAdded() - read);
+    }
+
+    private boolean isCountValid(StreamId from) {
+        return entriesRead != StoredStream.UNKNOWN && !stream.hasGapFrom(from);
+    }
+
+    void moveTo(StreamId id, long newEntriesRead) {
+        lastId = id;
+        entriesRead = newEntriesRead;
+        put(groupKey(name), packing().varint(number).raw(id.toBytes()).varint(entriesRead + 1));
+    }
+
+    /** Moves past entries that are being delivered. */
+    void advance(List<StoredStream.Entry> entries) {
+        for (StoredStream.Entry entry : entries) {
+            entriesRead = isCountValid(entry.id()) ? entriesRead + 1 : stream.addedThrough(entry.id());
+        }
+        if (!entries.isEmpty()) {
+            moveTo(entries.getLast().id(), entriesRead);
+        }
+    }
+
+    void destroy() {
+        tree.removeRange(start(CONSUMERS), start(END));
+        tree.remove(groupKey(name));
+        stream.markChanged("xgroup-destroy");
+    }
+
+    long consumerCount() {
+        return start(PENDING) - start(CONSUMERS);
+    }
+
+    List<Consumer> consumers() {
+        int prefix = key(CONSUMERS).toBytes().length();
+        return tree.range(start(CONSUMERS), start(PENDING)).stream()
+                .map(item -> decodeConsumer(item.key().slice(prefix, item.key().length()), item.value()))
+                .toList();
+    }
+
+    Optional<Consumer> consumer(Bytes consumer) {
+        return tree.find(consumerKey(consumer)).map(value -> decodeConsumer(consumer, value));
+    }
+
+    private static Consumer decodeConsumer(Bytes consumer, Bytes value) {
+        ByteBuffer from = value.asBuffer();
+        return new Consumer(consumer, Packing.readVarint(from), Packing.readVarint(from) - 1);
+    }
+
+    /**
+     * Records that a consumer was seen, and creates it if necessary. Call it after the command's other changes.
+     *
+     * @param isActive whether it has received a pending entry
+     */
+    void touch(Bytes consumer, boolean isActive) {
+        long now = stream.keyspace().nowMillis();
+        Optional<Consumer> before = consumer(consumer);
+        if (before.isEmpty()) {
+            stream.markChanged("xgroup-createconsumer");
+        }
+        if (stream.isChanged() || now - before.orElseThrow().seenMillis() >= SEEN_INTERVAL_MILLIS) {
+            long activeMillis =
+                    isActive ? now : before.map(Consumer::activeMillis).orElse(NEVER);
+            put(consumerKey(consumer), packing().varint(now).varint(activeMillis + 1));
+        }
+    }
+
+    /** Removes a consumer with its pending entries; returns their number. */
+    long removeConsumer(Bytes consumer) {
+        if (tree.remove(consumerKey(consumer)).isEmpty()) {
+            return 0;
+        }
+        long count = pendingCount(consumer);
+        if (count == pendingCount(null)) {
+            tree.removeRange(start(PENDING), start(END));
+        } else {
+            PageUnavailable.forEach(
+                    items(consumer, StreamId.MIN, StreamId.MAX, MAX_PENDING_CHANGES + 1),
+                    item -> acknowledge(StreamId.of(item)));
+        }
+        stream.markChanged("xgroup-delconsumer");
+        return count;
+    }
+
+    /** @param consumer null for the whole group */
+    long pendingCount(@Nullable Bytes consumer) {
+        return tree.rank(pendingKey(consumer, StreamId.MAX).successor())
+                - tree.rank(pendingKey(consumer, StreamId.MIN));
+    }
+
+    /** Returns the greatest ID among the pending entries, of which there must be one. */
+    StreamId lastPendingId() {
+        return StreamId.of(tree.get(start(OWNED) - 1));
+    }
+
+    Optional<Pending> pending(StreamId id) {
+        return tree.find(pendingKey(null, id)).map(value -> decodePending(id, value));
+    }
+
+    /**
+     * Returns the first pending entries of an inclusive range.
+     *
+     * @param consumer null for the whole group
+     */
+    List<Pending> pending(@Nullable Bytes consumer, StreamId start, StreamId end, long limit) {
+        List<Pending> found = new ArrayList<>();
+        PageUnavailable.forEach(
+                items(consumer, start, end, limit),
+                item -> found.add(
+                        consumer == null
+                                ? decodePending(StreamId.of(item), item.value())
+                                : pending(StreamId.of(item)).orElseThrow()));
+        return found;
+    }
+
+    private List<Item> items(@Nullable Bytes consumer, StreamId start, StreamId end, long limit) {
+        long from = tree.rank(pendingKey(consumer, start));
+        long to = tree.rank(pendingKey(consumer, end).successor());
+        return tree.range(from, from + Math.clamp(to - from, 0, limit));
+    }
+
+    private static Pending decodePending(StreamId id, Bytes value) {
+        ByteBuffer from = value.asBuffer();
+        return new Pending(id, Packing.readString(from), Packing.readVarint(from), Packing.readVarint(from));
+    }
+
+    /** Adds a pending entry, or replaces the one with its ID. */
+    void assign(Pending pending) {
+        if (admitChange()) {
+            StreamId id = pending.id();
+            Packing value = packing()
+                    .string(pending.consumer())
+                    .varint(pending.deliveredMillis())
+                    .varint(pending.deliveries());
+            // In this order, a missing page cannot leave an owned entry that is not pending.
+            put(pendingKey(null, id), value)
+                    .map(before -> decodePending(id, before).consumer())
+                    .filter(owner -> !owner.equals(pending.consumer()))
+                    .ifPresent(owner -> tree.remove(pendingKey(owner, id)));
+            tree.put(pendingKey(pending.consumer(), id), Bytes.EMPTY);
+        }
+    }
+
+    /** Removes a pending entry; returns whether it existed. */
+    boolean acknowledge(StreamId id) {
+        Optional<Pending> pending = pending(id);
+        if (pending.isPresent() && admitChange()) {
+            tree.remove(pendingKey(pending.get().consumer(), id));
+            tree.remove(pendingKey(null, id));
+            stream.markChanged();
+        }
+        return pending.isPresent();
+    }
+
+    private boolean admitChange() {
+        Budget budget = stream.keyspace().budget();
+        if (++pendingChanges > MAX_PENDING_CHANGES) {
+            budget.exceed("a command can change at most " + MAX_PENDING_CHANGES
+                    + " pending entries: use COUNT, or XACK with fewer IDs");
+        }
+        return !budget.isExceeded();
+    }
+
+    private Optional<Bytes> put(Bytes key, Packing value) {
+        stream.markChanged();
+        return tree.put(key, value.toBytes());
+    }
+
+    private long start(int kind) {
+        return tree.rank(key(kind).toBytes());
+    }
+
+    private static Bytes groupKey(Bytes name) {
+        return packing().varint(0).raw(name).toBytes();
+    }
+
+    private Bytes consumerKey(Bytes consumer) {
+        return key(CONSUMERS).raw(consumer).toBytes();
+    }
+
+    private Bytes pendingKey(@Nullable Bytes consumer, StreamId id) {
+        return (consumer == null ? key(PENDING) : key(OWNED).string(consumer))
+                .raw(id.toBytes())
+                .toBytes();
+    }
+
+    private Packing key(int kind) {
+        return packing().varint(number).varint(kind);
+    }
+
+    private static Packing packing() {
+        return new Packing(64);
+    }
+}

@@ -1,0 +1,114 @@
+package io.quorate.core.redis.stream;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Reply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** XREAD and XREADGROUP. They never wait: without entries they reply with a null array, whatever BLOCK says. */
+final class ReadCommands {
+
+    /** @param after for a group, {@link StreamId#MAX} selects the entries that it has not delivered yet */
+    private record Source(
+            Bytes key, StoredStream stream, @Nullable ConsumerGroup group, StreamId after) {}
+
+    private ReadCommands() {}
+
+    static Reply read(Arguments arguments, Keyspace keyspace) throws CommandException {
+        ReadRequest request = ReadRequest.parse(arguments);
+        Map<Bytes, Source> opened = new LinkedHashMap<>();
+        List<Source> sources = new ArrayList<>();
+        for (int index = 0; index < request.keys().size(); index++) {
+            Bytes key = request.keys().get(index);
+            Source first = opened.containsKey(key) ? opened.get(key) : open(request, keyspace, key);
+            opened.put(key, first);
+            sources.add(new Source(
+                    key, first.stream(), first.group(), parseId(request.ids().get(index), first)));
+        }
+        List<Map.Entry<Reply, Reply>> replies = new ArrayList<>();
+        PageUnavailable.forEach(
+                sources,
+                source -> read(request, source)
+                        .ifPresent(entries -> replies.add(Map.entry(new Reply.Bulk(source.key()), entries))));
+        opened.values().forEach(source -> source.stream().save());
+        return replies.isEmpty() ? new Reply.NullArray() : new Reply.Groups(replies);
+    }
+
+    private static Source open(ReadRequest request, Keyspace keyspace, Bytes key) throws CommandException {
+        StoredStream stream = StoredStream.open(keyspace, key);
+        ConsumerGroup group = null;
+        if (request.reader().isPresent()) {
+            Bytes name = request.reader().get().group();
+            group = ConsumerGroup.find(stream, name)
+                    .orElseThrow(() -> Replies.noKeyOrGroup(key, name, " in XREADGROUP with GROUP option"));
+            ConsumerGroup.checkName(request.reader().get().consumer());
+        }
+        return new Source(key, stream, group, stream.lastId());
+    }
+
+    private static StreamId parseId(Bytes given, Source source) throws CommandException {
+        if (StreamId.is(given, '$')) {
+            if (source.group() != null) {
+                throw new CommandException("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read"
+                        + " the history of this consumer by specifying a proper ID, or use the > ID to get new"
+                        + " messages. The $ ID would just return an empty result set.");
+            }
+            return source.stream().lastId();
+        }
+        if (StreamId.is(given, '>')) {
+            if (source.group() == null) {
+                throw new CommandException("ERR The > ID can be specified only when calling XREADGROUP using the GROUP"
+                        + " <group> <consumer> option.");
+            }
+            return StreamId.MAX;
+        }
+        return StreamId.parse(given);
+    }
+
+    private static Optional<Reply> read(ReadRequest request, Source source) {
+        ConsumerGroup group = source.group();
+        if (group != null && !source.after().equals(StreamId.MAX)) {
+            return Optional.of(redeliver(request, source, group));
+        }
+        List<StoredStream.Entry> entries =
+                source.stream().after(group == null ? source.after() : group.lastId(), request.limit());
+        if (group != null) {
+            ReadRequest.Reader reader = request.reader().orElseThrow();
+            long now = source.stream().keyspace().nowMillis();
+            group.advance(entries);
+            if (reader.acknowledges()) {
+                PageUnavailable.forEach(
+                        entries,
+                        entry -> group.assign(new ConsumerGroup.Pending(entry.id(), reader.consumer(), now, 1)));
+            }
+            group.touch(reader.consumer(), reader.acknowledges() && !entries.isEmpty());
+        }
+        return entries.isEmpty() ? Optional.empty() : Optional.of(Replies.array(entries, StoredStream.Entry::reply));
+    }
+
+    /** Returns the consumer's pending entries. One that was deleted has no fields. */
+    private static Reply redeliver(ReadRequest request, Source source, ConsumerGroup group) {
+        Bytes consumer = request.reader().orElseThrow().consumer();
+        long now = source.stream().keyspace().nowMillis();
+        StreamId start = source.after().next().orElseThrow();
+        List<Reply> replies = new ArrayList<>();
+        PageUnavailable.forEach(group.pending(consumer, start, StreamId.MAX, request.limit()), pending -> {
+            Optional<StoredStream.Entry> entry = source.stream().find(pending.id());
+            if (entry.isPresent()) {
+                group.assign(new ConsumerGroup.Pending(pending.id(), consumer, now, pending.deliveries() + 1));
+            }
+            replies.add(entry.map(StoredStream.Entry::reply)
+                    .orElseGet(() -> Replies.array(pending.id().reply(), new Reply.NullArray())));
+        });
+        group.touch(consumer, false);
+        return new Reply.Array(replies);
+    }
+}

@@ -1,0 +1,247 @@
+package io.quorate.core.redis.stream;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.Item;
+import io.quorate.core.collection.Packing;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.collection.Tree;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.Reply;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A stream that one command has opened. Its changes take effect with {@link #save}.
+ *
+ * <p>The entries are in the collection's primary tree, and the {@link ConsumerGroup}s in its secondary tree. The layout
+ * is part of the format of {@link StoredCollection}, whose version covers it:
+ * <pre>
+ * id     = millis:u64 sequence:u64
+ * header = lastId:id maxDeletedId:id entriesAdded:varint groupsCreated:varint
+ * entry  = id -> (field:string value:string)+
+ * </pre>
+ */
+final class StoredStream {
+
+    /** The entries that approximate trimming removes together, like a node of a stream in Redis. */
+    static final int TRIM_BATCH = 100;
+
+    /** The position of an ID, or a group's count of read entries, that deletions have made unknown. */
+    static final long UNKNOWN = -1;
+
+    record Entry(StreamId id, Bytes fields) {
+
+        Reply reply() {
+            List<Reply> words = new ArrayList<>();
+            for (ByteBuffer from = fields.asBuffer(); from.hasRemaining(); ) {
+                words.add(new Reply.Bulk(Packing.readString(from)));
+            }
+            return Replies.array(id.reply(), new Reply.Array(words));
+        }
+    }
+
+    private final Keyspace keyspace;
+    private final Bytes key;
+    private final StoredCollection collection;
+    private final Tree entries;
+    private final List<String> events = new ArrayList<>(2);
+    private StreamId lastId = StreamId.MIN;
+    private StreamId maxDeletedId = StreamId.MIN;
+    private long entriesAdded;
+    private long groupsCreated;
+    private long readBytes;
+    private boolean isChanged;
+
+    private StoredStream(Keyspace keyspace, Bytes key, StoredCollection collection) {
+        this.keyspace = keyspace;
+        this.key = key;
+        this.collection = collection;
+        this.entries = collection.primary();
+        if (!collection.header().isEmpty()) {
+            ByteBuffer from = collection.header().asBuffer();
+            lastId = StreamId.read(from);
+            maxDeletedId = StreamId.read(from);
+            entriesAdded = Packing.readVarint(from);
+            groupsCreated = Packing.readVarint(from);
+        }
+    }
+
+    /** Returns an empty stream if the key does not exist. */
+    static StoredStream open(Keyspace keyspace, Bytes key) throws CommandException {
+        return new StoredStream(keyspace, key, keyspace.collectionOrEmpty(key, CollectionType.STREAM));
+    }
+
+    static StoredStream openExisting(Keyspace keyspace, Bytes key) throws CommandException {
+        StoredStream stream = open(keyspace, key);
+        if (!stream.exists()) {
+            throw new CommandException("ERR no such key");
+        }
+        return stream;
+    }
+
+    boolean exists() {
+        return !collection.header().isEmpty();
+    }
+
+    /** Stores the stream and announces its events, if it has changed. */
+    void save() {
+        if (isChanged) {
+            collection.header(new Packing(3 * StreamId.BYTES)
+                    .raw(lastId.toBytes())
+                    .raw(maxDeletedId.toBytes())
+                    .varint(entriesAdded)
+                    .varint(groupsCreated)
+                    .toBytes());
+            keyspace.save(key, collection, events.toArray(String[]::new));
+        }
+    }
+
+    void markChanged(String... announced) {
+        isChanged = true;
+        events.addAll(List.of(announced));
+    }
+
+    boolean isChanged() {
+        return isChanged;
+    }
+
+    Keyspace keyspace() {
+        return keyspace;
+    }
+
+    Tree groupTree() {
+        return collection.secondary();
+    }
+
+    /** Returns a positive number that no group of this stream has had. */
+    long newGroupNumber() {
+        return ++groupsCreated;
+    }
+
+    long length() {
+        return entries.size();
+    }
+
+    /** The greatest ID that was added, even if its entry is gone. */
+    StreamId lastId() {
+        return lastId;
+    }
+
+    /** The greatest ID that XDEL has removed. */
+    StreamId maxDeletedId() {
+        return maxDeletedId;
+    }
+
+    long entriesAdded() {
+        return entriesAdded;
+    }
+
+    /** Returns {@link StreamId#MIN} if the stream is empty. */
+    StreamId firstId() {
+        return length() == 0 ? StreamId.MIN : StreamId.of(entries.get(0));
+    }
+
+    void reset(StreamId newLastId, StreamId newMaxDeletedId, long newEntriesAdded) {
+        lastId = newLastId;
+        maxDeletedId = newMaxDeletedId;
+        entriesAdded = newEntriesAdded;
+        markChanged("xsetid");
+    }
+
+    void append(StreamId id, List<Bytes> fields) {
+        Packing packing = new Packing(64);
+        fields.forEach(packing::string);
+        entries.put(id.toBytes(), packing.toBytes());
+        lastId = id;
+        entriesAdded++;
+        markChanged("xadd");
+    }
+
+    /** Returns the number of entries that existed. */
+    long delete(List<StreamId> ids) {
+        long before = length();
+        PageUnavailable.forEach(ids, id -> {
+            if (entries.remove(id.toBytes()).isPresent() && id.isAfter(maxDeletedId)) {
+                maxDeletedId = id;
+            }
+        });
+        if (length() < before) {
+            markChanged("xdel");
+        }
+        return before - length();
+    }
+
+    void removeOldest(long count) {
+        if (count > 0) {
+            entries.removeRange(0, count);
+            markChanged("xtrim");
+        }
+    }
+
+    long countBefore(StreamId id) {
+        return id.equals(StreamId.MIN) ? 0 : id.isAfter(lastId) ? length() : entries.rank(id.toBytes());
+    }
+
+    private long countThrough(StreamId id) {
+        return id.next().map(this::countBefore).orElse(length());
+    }
+
+    /** Returns the first entries of an inclusive range. */
+    List<Entry> range(StreamId start, StreamId end, long limit) {
+        long from = countBefore(start);
+        return slice(from, from + Math.clamp(countThrough(end) - from, 0, limit));
+    }
+
+    /** Returns the last entries of an inclusive range, newest first. */
+    List<Entry> reverseRange(StreamId start, StreamId end, long limit) {
+        long to = countThrough(end);
+        return slice(to - Math.clamp(to - countBefore(start), 0, limit), to).reversed();
+    }
+
+    List<Entry> after(StreamId id, long limit) {
+        return id.next().map(start -> range(start, StreamId.MAX, limit)).orElse(List.of());
+    }
+
+    Optional<Entry> find(StreamId id) {
+        return range(id, id, 1).stream().findFirst();
+    }
+
+    /** The budget counts a page once, but a command can name the same entry or stream many times. */
+    private List<Entry> slice(long from, long to) {
+        List<Entry> slice = new ArrayList<>();
+        for (Item item : entries.range(from, to)) {
+            slice.add(new Entry(StreamId.of(item), item.value()));
+            readBytes += item.value().length();
+        }
+        if (readBytes > Budget.MAX_READ_BYTES) {
+            keyspace.budget().exceed(Budget.READS_TOO_MUCH);
+        }
+        return slice;
+    }
+
+    /** Whether XDEL may have left a gap at or after an ID. */
+    boolean hasGapFrom(StreamId id) {
+        return length() > 0
+                && !maxDeletedId.equals(StreamId.MIN)
+                && !id.isAfter(maxDeletedId)
+                && !firstId().isAfter(maxDeletedId);
+    }
+
+    /** Returns how many entries were ever added up to an ID. As in Redis, that is known only at the ends of the stream. */
+    long addedThrough(StreamId id) {
+        if (entriesAdded == 0 || id.equals(lastId) || (length() == 0 && lastId.isAfter(id))) {
+            return entriesAdded;
+        }
+        StreamId first = firstId();
+        if (id.isAfter(first) || hasGapFrom(StreamId.MIN)) {
+            return UNKNOWN;
+        }
+        return entriesAdded - length() + (id.equals(first) ? 1 : 0);
+    }
+}
