@@ -98,6 +98,14 @@ public final class StoredCollection {
                 stored.origin());
     }
 
+    /** Returns the type that a value from {@link #summarize} names; empty for any other value. */
+    public static Optional<CollectionType> summarizedType(Value value) {
+        return CollectionType.ALL.stream()
+                .filter(type -> value.contentType().equals(SUMMARY_TYPE)
+                        && value.bytes().startsWith(Bytes.utf8("{\"type\":\"" + type.label() + "\"")))
+                .findFirst();
+    }
+
     public CollectionType type() {
         return type;
     }

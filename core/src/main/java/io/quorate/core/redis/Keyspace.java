@@ -65,6 +65,11 @@ public final class Keyspace {
             throw new IllegalStateException("only a leader reads collections");
         }
 
+        /** Returns the next random number. A unit that runs again gets the same ones, and so needs the same pages. */
+        default int randomSeed() {
+            return 0;
+        }
+
         /** Returns an unused {@linkplain PageKeys ID} for pages. */
         default Bytes newCollectionId(Bytes databasePrefix) {
             throw new IllegalStateException("only a leader stores collections");
@@ -156,6 +161,11 @@ public final class Keyspace {
 
     public long nowMillis() {
         return context.nowMillis();
+    }
+
+    /** See {@link Partition#randomSeed}. */
+    public int randomSeed() {
+        return partition.randomSeed();
     }
 
     /** Returns a string. */

@@ -202,7 +202,7 @@ class ValueCommandsTest {
         "SETEX k -1 v, ERR invalid expire time in 'setex' command",
         "GETEX k FOO, ERR syntax error",
         "GET '', ERR a key has at least one byte here",
-        "HSET k f v, 'ERR unknown command ''HSET'', with args beginning with: ''k'' ''f'' ''v'''",
+        "PFADD k f v, 'ERR unknown command ''PFADD'', with args beginning with: ''k'' ''f'' ''v'''",
         "NOSUCH a b, 'ERR unknown command ''NOSUCH'', with args beginning with: ''a'' ''b'''",
     })
     void invalidCommandsAreExplained(String line, String expected) {

@@ -14,7 +14,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,10 +73,10 @@ record RandomPicks(long count, boolean withValues) {
             return dictionary.range(0, size);
         }
         int picks = (int) Math.min(Math.abs(count), Budget.MAX_ELEMENTS + 1L);
-        Bytes seed = Bytes.utf8(Integer.toString(keyspace.context().environment().randomSeed()));
+        Bytes seed = Bytes.utf8(Integer.toString(keyspace.randomSeed()));
         Collection<Long> positions =
                 count < 0 ? LongStream.range(0, picks).mapToObj(index -> draw(seed, index, size)).toList() : distinct(picks, size, seed);
-        Map<Long, Item> read = new HashMap<>();
+        Map<Long, Item> read = new LinkedHashMap<>();
         List<Item> items = Elements.map(
                 positions,
                 position -> read.computeIfAbsent(position, _ -> dictionary.range(position, position + 1).getFirst()));

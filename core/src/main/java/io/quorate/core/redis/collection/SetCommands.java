@@ -17,7 +17,7 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +63,7 @@ public final class SetCommands {
 
     private static List<Dictionary> open(List<Bytes> keys, Keyspace keyspace) throws CommandException {
         List<Dictionary> sets = new ArrayList<>();
-        Map<Bytes, Dictionary> opened = new HashMap<>();
+        Map<Bytes, Dictionary> opened = new LinkedHashMap<>();
         for (Bytes key : keys) {
             Dictionary set = opened.get(key);
             if (set == null) {

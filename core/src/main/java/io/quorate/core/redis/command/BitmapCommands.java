@@ -73,7 +73,7 @@ final class BitmapCommands {
     }
 
     private static Reply count(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (!keyspace.exists(arguments.at(1))) {
+        if (keyspace.value(arguments.at(1)).isEmpty()) {
             return Reply.ZERO;
         }
         if (arguments.count() == 3 || arguments.count() > 5) {
@@ -99,7 +99,7 @@ final class BitmapCommands {
         if (bit != 0 && bit != 1) {
             throw new CommandException("ERR The bit argument must be 1 or 0.");
         }
-        if (!keyspace.exists(arguments.at(1))) {
+        if (keyspace.value(arguments.at(1)).isEmpty()) {
             return bit == 1 ? NOT_FOUND : Reply.ZERO;
         }
         if (arguments.count() > 6) {

@@ -190,7 +190,7 @@ public final class Interpreter {
 
         @Override
         public int randomSeed() {
-            return keyspace.context().environment().randomSeed();
+            return keyspace.randomSeed();
         }
 
         @Override

@@ -2,6 +2,8 @@ package io.quorate.core.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.KEY;
 
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.api.Value;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.collection.CollectionType;
@@ -42,9 +44,11 @@ final class KeyCommands {
 
     private static Reply type(Arguments arguments, Keyspace keyspace) {
         return new Reply.Simple(keyspace.stored(arguments.at(1))
-                .map(value ->
-                        CollectionType.of(value).map(CollectionType::label).orElse("string"))
-                .orElse("none"));
+.map(KeyCommands::typeName).orElse("none"));
+    }
+
+    static String typeName(Value value) {
+        return CollectionType.of(value).or(() -> StoredCollection.summarizedType(value)).map(CollectionType::label).orElse("string");
     }
 
     private static Reply delete(Arguments arguments, Keyspace keyspace) {

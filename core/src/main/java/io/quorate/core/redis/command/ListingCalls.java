@@ -42,7 +42,7 @@ public final class ListingCalls {
                         "KEYS",
                         2,
                         "Returns the keys that match a pattern.",
-                        (arguments, keyspace) -> new Reply.Array(matching(new Glob(arguments.at(1)), keyspace))),
+                        (arguments, keyspace) -> new Reply.Array(List.copyOf(matching(new Glob(arguments.at(1)), keyspace)))),
                 CommandFamily.LISTING.keyless(
                         "DBSIZE",
                         1,
@@ -60,8 +60,8 @@ public final class ListingCalls {
         };
     }
 
-    private static List<Reply> matching(Glob glob, Keyspace keyspace) throws CommandException {
-        List<Reply> found = new ArrayList<>();
+    private static List<Reply.Bulk> matching(Glob glob, Keyspace keyspace) throws CommandException {
+        List<Reply.Bulk> found = new ArrayList<>();
         Optional<Bytes> from = Optional.of(Bytes.EMPTY);
         while (from.isPresent()) {
             from = addPage(found, glob, from.get(), ScanRequest.MAX_LIMIT, keyspace);
@@ -72,15 +72,16 @@ public final class ListingCalls {
     private static Reply scan(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes from = position(arguments.at(1));
         ScanOptions options = ScanOptions.of(arguments);
-        List<Reply> found = new ArrayList<>();
-        Optional<Bytes> next = options.includesStrings()
-                ? addPage(found, options.glob(), from, Math.max(MIN_SCAN_KEYS, options.count()), keyspace)
-                : Optional.empty();
-        return new Reply.Array(List.of(Reply.bulk(next.map(ListingCalls::cursor).orElse("0")), new Reply.Array(found)));
+        List<Reply.Bulk> found = new ArrayList<>();
+        Optional<Bytes> next = addPage(found, options.glob(), from, Math.max(MIN_SCAN_KEYS, options.count()), keyspace);
+        if (options.type().isPresent()) {
+            found.removeIf(key -> keyspace.stored(key.bytes()).filter(options::admits).isEmpty());
+        }
+        return new Reply.Array(List.of(Reply.bulk(next.map(ListingCalls::cursor).orElse("0")), new Reply.Array(List.copyOf(found))));
     }
 
     /** Adds the matching keys of a page; returns the start of the next page. */
-    private static Optional<Bytes> addPage(List<Reply> found, Glob glob, Bytes from, int limit, Keyspace keyspace)
+    private static Optional<Bytes> addPage(List<Reply.Bulk> found, Glob glob, Bytes from, int limit, Keyspace keyspace)
             throws CommandException {
         if (keyspace.context().database() == 0) {
             throw new CommandException("ERR a script cannot list the keys of database 0, which spans all partitions;"

@@ -2,6 +2,10 @@ package io.quorate.core.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.KEY;
 
+import java.util.Optional;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.api.Value;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -22,6 +26,9 @@ final class ObjectCommands {
     /** An estimate of a record's revision, times and lengths. */
     private static final int RECORD_OVERHEAD_BYTES = 32;
 
+    private static final int ELEMENT_OVERHEAD_BYTES = 4;
+    private static final int SAMPLES = 5;
+
     private ObjectCommands() {}
 
     static List<CommandSpec<LeaderCommand>> all() {
@@ -41,8 +48,28 @@ final class ObjectCommands {
             throw Errors.arity("object|encoding");
         }
         return keyspace.stored(arguments.at(2))
-                .map(value -> Reply.bulk(encoding(value.bytes())))
+                .map(value -> Reply.bulk(open(value, keyspace).map(ObjectCommands::encoding).orElseGet(() -> encoding(value.bytes()))))
                 .orElse(Reply.NULL);
+    }
+
+    private static Optional<StoredCollection> open(Value value, Keyspace keyspace) {
+        return CollectionType.of(value).map(_ -> StoredCollection.open(value, keyspace.collectionPages()));
+    }
+
+    /** A collection without pages has the name of Redis's compact encoding. */
+    private static String encoding(StoredCollection collection) {
+        if (collection.type() == CollectionType.STREAM || collection.hasPages()) {
+            return switch (collection.type()) {
+                case HASH, SET -> "hashtable";
+                case LIST -> "quicklist";
+                case ZSET -> "skiplist";
+                case STREAM -> "stream";
+            };
+        }
+        boolean hasOnlyIntegers = collection.type() == CollectionType.SET
+                && collection.dictionary().range(0, collection.length()).stream()
+                        .allMatch(member -> Arguments.number(member.key()).isPresent());
+        return hasOnlyIntegers ? "intset" : "listpack";
     }
 
     private static String encoding(Bytes value) {
@@ -70,7 +97,17 @@ final class ObjectCommands {
                 Databases.stored(keyspace.context().database(), arguments.at(2)).length();
         return keyspace.stored(arguments.at(2))
                 .<Reply>map(value -> new Reply.Int(
-                        RECORD_OVERHEAD_BYTES + keyBytes + value.bytes().length()))
+                        RECORD_OVERHEAD_BYTES + keyBytes + value.bytes().length()
+                        + open(value, keyspace).filter(StoredCollection::hasPages).map(ObjectCommands::pageBytes).orElse(0L)))
                 .orElse(Reply.NULL);
+    }
+
+    /** Extrapolates from the first elements. A sorted set stores each member twice. */
+    private static long pageBytes(StoredCollection collection) {
+        double average = collection.primary().examine(0, Math.min(SAMPLES, collection.length())).stream()
+                .mapToInt(item -> ELEMENT_OVERHEAD_BYTES + item.key().length() + item.value().length())
+                .average()
+                .orElse(0);
+        return Math.round(average * collection.length()) * (collection.type() == CollectionType.ZSET ? 2 : 1);
     }
 }

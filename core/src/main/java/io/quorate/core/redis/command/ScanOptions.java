@@ -1,5 +1,7 @@
 package io.quorate.core.redis.command;
 
+import io.quorate.api.Value;
+import java.util.Optional;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.redis.Arguments;
@@ -11,15 +13,15 @@ import java.util.Locale;
 /**
  * The options of SCAN.
  *
- * @param includesStrings whether the TYPE option matches strings
+ * @param type the argument of the TYPE option, in lower case
  */
-public record ScanOptions(Glob glob, int count, boolean includesStrings) {
+public record ScanOptions(Glob glob, int count, Optional<String> type) {
     private static final int DEFAULT_COUNT = 10;
 
     public static ScanOptions of(Arguments arguments) throws CommandException {
         Glob glob = new Glob(Bytes.utf8("*"));
         long count = DEFAULT_COUNT;
-        boolean strings = true;
+        Optional<String> type = Optional.empty();
         for (int index = 2; index < arguments.count(); index += 2) {
             if (index + 1 == arguments.count()) {
                 throw Errors.syntax();
@@ -28,13 +30,18 @@ public record ScanOptions(Glob glob, int count, boolean includesStrings) {
                 case "MATCH" -> glob = new Glob(arguments.at(index + 1));
                 case "COUNT" -> count = arguments.integer(index + 1);
                 case "TYPE" ->
-                    strings = arguments.word(index + 1).toLowerCase(Locale.ROOT).equals("string");
+                    type = Optional.of(arguments.word(index + 1).toLowerCase(Locale.ROOT));
                 default -> throw Errors.syntax();
             }
         }
         if (count < 1) {
             throw Errors.syntax();
         }
-        return new ScanOptions(glob, (int) Math.min(count, ScanRequest.MAX_LIMIT), strings);
+        return new ScanOptions(glob, (int) Math.min(count, ScanRequest.MAX_LIMIT), type);
+    }
+
+    /** Whether the TYPE option admits a value, which may be the summary of a collection. */
+    public boolean admits(Value value) {
+        return type.isEmpty() || type.get().equals(KeyCommands.typeName(value));
     }
 }

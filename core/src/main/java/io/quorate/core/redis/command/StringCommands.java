@@ -107,10 +107,10 @@ final class StringCommands {
 
     private static Reply overwrite(Keyspace keyspace, Bytes key, long offset, Bytes part, String event)
             throws CommandException {
+        Bytes old = Values.bytes(keyspace, key);
         if (offset > keyspace.context().maxValueBytes() - part.length()) {
             throw new CommandException(Errors.TOO_LONG);
         }
-        Bytes old = Values.bytes(keyspace, key);
         byte[] joined = new byte[Math.max(old.length(), (int) offset + part.length())];
         old.copyTo(joined, 0);
         part.copyTo(joined, (int) offset);

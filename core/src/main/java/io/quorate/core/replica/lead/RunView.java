@@ -1,5 +1,7 @@
 package io.quorate.core.replica.lead;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
@@ -38,6 +40,8 @@ final class RunView implements Keyspace.Partition {
     private final Map<StoreKey, Optional<Record>> stored = new LinkedHashMap<>();
     private final Set<StoreKey> misses = new LinkedHashSet<>();
     private final Map<ScanRequest, ScannedKeys> pages = new LinkedHashMap<>();
+    private final List<Integer> seeds = new ArrayList<>();
+    private int usedSeeds;
     private @Nullable ScanRequest missedPage;
     private long requiredIndex;
     private int loading;
@@ -58,6 +62,14 @@ final class RunView implements Keyspace.Partition {
     @Override
     public Bytes newCollectionId(Bytes databasePrefix) {
         return batch.newCollectionId(databasePrefix);
+    }
+
+    @Override
+    public int randomSeed() {
+        if (usedSeeds == seeds.size()) {
+            seeds.add(context.redis.randomSeed());
+        }
+        return seeds.get(usedSeeds++);
     }
 
     /** Returns the value that a write would replace, if it may own pages. */
@@ -153,6 +165,7 @@ final class RunView implements Keyspace.Partition {
      * @param onFailed called instead if a record is unreadable or the replica is dropped
      */
     void load(Runnable onLoaded, Runnable onFailed) {
+        usedSeeds = 0;
         // These may have changed since they were loaded, and that change could now be flushed and evicted.
         stored.replaceAll((at, record) -> switch (batch.lookup(at.space(), at.key())) {
             case Lookup.Found(Record newer) -> Optional.of(newer);

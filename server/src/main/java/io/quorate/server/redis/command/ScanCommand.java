@@ -61,9 +61,7 @@ final class ScanCommand {
         long cursor = cursor(arguments.at(1));
         ScanOptions options = ScanOptions.of(arguments);
         DatabaseScans scans = DatabaseScans.of(client);
-        boolean none =
-                !options.includesStrings() || !scans.isPossible(options.glob().prefix());
-        return none
+        return !scans.isPossible(options.glob().prefix())
                 ? Prepared.known(reply(0, List.of()))
                 : new Prepared.Exclusive((cluster, ackTracker, callback) ->
                         new ScanCommand(cluster, scans, client.positions(), options, callback).find(cursor));
@@ -145,7 +143,7 @@ final class ScanCommand {
 
     private void addPage(ScanPositions.Position position, ScanOutcome.Page page) {
         for (KeyedRecord each : page.records()) {
-            if (options.glob().matches(each.key())) {
+            if (options.glob().matches(each.key()) && options.admits(each.record().value())) {
                 found.add(new Reply.Bulk(each.key()));
             }
         }
