@@ -30,7 +30,7 @@ class PackageStructureTest {
             Map.entry("client", "json http timing protocol routing call stream"),
             Map.entry(
                     "core",
-                    "access cluster log collection redis redis.collection redis.stream redis.command "
+                    "access cluster log collection redis redis.collection redis.stream redis.transfer redis.command "
                             + "backup scan message port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "

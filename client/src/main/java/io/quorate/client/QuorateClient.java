@@ -2,11 +2,16 @@ package io.quorate.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.Consistency;
+import io.quorate.api.Element;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.client.call.BulkWriter;
 import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
+import io.quorate.client.call.CollectionUpload;
 import io.quorate.client.stream.ClientWatches;
 import java.time.Duration;
 import java.util.List;
@@ -243,6 +248,19 @@ public final class QuorateClient implements AutoCloseable {
      */
     public List<BulkResult> bulkWrite(List<Command> commands) {
         return BulkWriter.write(runner, commands);
+    }
+
+    /**
+     * Replaces a key with a Redis collection of any size, atomically. It is sent in parts, each of which counts as a call
+     * with its own deadline. Delivery is at least once, as in {@link #bulkWrite}.
+     *
+     * @param elements at least one, all of one type; they may be iterated more than once
+     * @param condition {@link Condition#ALWAYS}, {@link Condition.Absent}, or {@link Condition.AnyOf} with one revision
+     * @return the outcome; the revision of an applied write is {@link Revision#NONE} if the cluster did not report it
+     * @throws IllegalArgumentException for {@code Lifetime.Keep}
+     */
+    public BulkResult putCollection(Bytes key, Iterable<Element> elements, Condition condition, Lifetime lifetime) {
+        return new CollectionUpload(runner, key, condition, lifetime).send(elements);
     }
 
     /**

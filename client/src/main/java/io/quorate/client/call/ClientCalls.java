@@ -225,7 +225,7 @@ public final class ClientCalls {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> validateKey(Bytes key) {
+    static Optional<Refusal> validateKey(Bytes key) {
         return key.isEmpty() ? Optional.of(Refusal.of(Problem.BAD_REQUEST, "The key is empty.")) : tooLong("key", key);
     }
 

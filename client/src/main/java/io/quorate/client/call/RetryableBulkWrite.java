@@ -72,11 +72,9 @@ final class RetryableBulkWrite implements Retryable<Optional<Refusal>> {
 
     private static WriteReply<WriteResult> failure(WireReply reply) {
         Refusal why = ProblemBody.refusalOf(reply);
-        boolean notApplied = reply instanceof WireReply.NotSent
-                || (reply instanceof WireReply.Response response
-                        && !response.isSuccess()
-                        && ProblemBody.of(response).outcome().equals(ProblemBody.NOT_APPLIED));
-        return notApplied ? new WriteReply.Rejected<>(why) : new WriteReply.InDoubt<>(why.detail());
+        return ProblemBody.isNotApplied(reply)
+                ? new WriteReply.Rejected<>(why)
+                : new WriteReply.InDoubt<>(why.detail());
     }
 
     /** Records a reply, and returns whether the item's outcome is final. */

@@ -3,6 +3,8 @@ package io.quorate.client.protocol;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
+import io.quorate.api.Element;
+import io.quorate.api.ElementJson;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Revision;
@@ -90,12 +92,7 @@ public final class KeyRequests {
      */
     public static WireRequest write(Command command) {
         String path = KV + UriEncoding.encode(command.key());
-        Map<String, String> headers = new LinkedHashMap<>();
-        addCondition(
-                command.condition(),
-                NO_TAG,
-                tags -> headers.put(Header.IF_MATCH, tags),
-                tags -> headers.put(Header.IF_NONE_MATCH, tags));
+        Map<String, String> headers = conditionHeaders(command.condition());
         if (command instanceof Command.Put put) {
             return put(path, put.value(), put.lifetime(), headers);
         }
@@ -117,6 +114,27 @@ public final class KeyRequests {
     public static WireRequest write(Command command, WriteOptions options) {
         WireRequest request = write(command).withAcks(options.acks());
         return options.explain() ? request.withParameter("explain", "true") : request;
+    }
+
+    /** Encodes one part of a collection, without its position in an upload. */
+    public static WireRequest putCollection(Bytes key, List<Element> elements, Condition condition, Lifetime lifetime) {
+        Map<String, String> headers = conditionHeaders(condition);
+        headers.put(Header.CONTENT_TYPE, JSON);
+        String expiry = lifetime instanceof Lifetime.Until until
+                ? "?expiresMillis=" + until.unixMillis()
+                : "?ttl=" + ttl(lifetime);
+        Bytes body = Bytes.utf8("{\"elements\":" + ElementJson.write(elements) + "}");
+        return new WireRequest("PUT", "/collections/" + UriEncoding.encode(key) + expiry, headers, Optional.of(body));
+    }
+
+    private static Map<String, String> conditionHeaders(Condition condition) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        addCondition(
+                condition,
+                NO_TAG,
+                tags -> headers.put(Header.IF_MATCH, tags),
+                tags -> headers.put(Header.IF_NONE_MATCH, tags));
+        return headers;
     }
 
     private static WireRequest put(String path, Value value, Lifetime lifetime, Map<String, String> headers) {

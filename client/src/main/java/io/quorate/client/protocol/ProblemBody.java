@@ -56,6 +56,14 @@ public record ProblemBody(Refusal refusal, String outcome) {
                 reply instanceof WireReply.Lost lost ? lost.detail() : ((WireReply.NotSent) reply).detail());
     }
 
+    /** Whether an attempt has definitely changed nothing. */
+    public static boolean isNotApplied(WireReply reply) {
+        return reply instanceof WireReply.NotSent
+                || (reply instanceof WireReply.Response response
+                        && !response.isSuccess()
+                        && of(response).outcome().equals(NOT_APPLIED));
+    }
+
     private static Refusal failedItem(WireReply.Response response) {
         return response.json().elements("items").stream()
                 .flatMap(item -> of(item).stream())

@@ -123,7 +123,7 @@ public record ScoredSet(StoredCollection stored) {
     }
 
     /** Adds a member, or changes its score. */
-    void put(Entry entry) {
+    public void put(Entry entry) {
         Optional<Bytes> before = stored.dictionary().put(entry.member(), encode(entry.score()));
         before.ifPresent(score -> stored.primary().remove(new Entry(entry.member(), decode(score)).key()));
         stored.primary().put(entry.key(), Bytes.EMPTY);

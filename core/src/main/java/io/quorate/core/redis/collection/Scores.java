@@ -27,7 +27,7 @@ public final class Scores {
     private Scores() {}
 
     /** Parses a score or weight. It must neither overflow nor underflow. */
-    static double parse(Bytes given, String error) throws CommandException {
+    public static double parse(Bytes given, String error) throws CommandException {
         return parse(Arguments.word(given), true).orElseThrow(() -> new CommandException(error));
     }
 

@@ -16,6 +16,7 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,7 @@ public final class Interpreter {
 
     private Reply direct(Arguments command) {
         return LeaderCommands.find(command)
+                .or(() -> TransferCommands.find(command))
                 .filter(spec -> spec.acceptsArity(command.count()))
                 .map(spec -> execute(spec, command))
                 .orElseGet(() -> Errors.unknownCommand(command).reply());

@@ -11,6 +11,7 @@ import io.quorate.core.redis.collection.ListCommands;
 import io.quorate.core.redis.collection.SetCommands;
 import io.quorate.core.redis.collection.SortedSetCommands;
 import io.quorate.core.redis.stream.StreamCommands;
+import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class LeaderCommands {
         List<Bytes> keys = new ArrayList<>(unit.watched().keySet());
         for (Arguments command : unit.commands()) {
             find(command)
+                    .or(() -> TransferCommands.find(command))
                     .ifPresent(spec -> spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key))));
         }
         return keys;

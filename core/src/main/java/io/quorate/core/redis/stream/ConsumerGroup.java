@@ -37,11 +37,11 @@ final class ConsumerGroup {
 
     static final long NEVER = -1;
 
-    private static final int CONSUMERS = 0;
-    private static final int PENDING = 1;
-    private static final int OWNED = 2;
+    static final int CONSUMERS = 0;
+    static final int PENDING = 1;
+    static final int OWNED = 2;
     private static final int END = 3;
-    private static final Bytes GROUPS_END = Bytes.wrap(new byte[] {1});
+    static final Bytes GROUPS_END = Bytes.wrap(new byte[] {1});
 
     /** @param activeMillis when it last received a pending entry, or {@link #NEVER} */
     record Consumer(Bytes name, long seenMillis, long activeMillis) {}

@@ -92,14 +92,18 @@ final class StoredStream {
     /** Stores the stream and announces its events, if it has changed. */
     void save() {
         if (isChanged) {
-            collection.header(new Packing(3 * StreamId.BYTES)
-                    .raw(lastId.toBytes())
-                    .raw(maxDeletedId.toBytes())
-                    .varint(entriesAdded)
-                    .varint(groupsCreated)
-                    .toBytes());
+            collection.header(header(lastId, maxDeletedId, entriesAdded, groupsCreated));
             keyspace.save(key, collection, events.toArray(String[]::new));
         }
+    }
+
+    static Bytes header(StreamId lastId, StreamId maxDeletedId, long entriesAdded, long groupsCreated) {
+        return new Packing(3 * StreamId.BYTES)
+                .raw(lastId.toBytes())
+                .raw(maxDeletedId.toBytes())
+                .varint(entriesAdded)
+                .varint(groupsCreated)
+                .toBytes();
     }
 
     void markChanged(String... announced) {

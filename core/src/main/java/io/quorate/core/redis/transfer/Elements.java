@@ -1,0 +1,148 @@
+package io.quorate.core.redis.transfer;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.Element.Kind;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.Item;
+import io.quorate.core.collection.Packing;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.collection.ScoredSet;
+import io.quorate.core.redis.collection.Scores;
+import io.quorate.core.redis.stream.StreamElements;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+
+/** Converts between a stored collection and its {@link Element}s. */
+public final class Elements {
+
+    /** The maximum number of elements in a slice. */
+    public static final int MAX_LIMIT = 50_000;
+
+    /** A slice ends once it has this many bytes. */
+    private static final long SLICE_BYTES = 4 << 20;
+
+    /** The elements that are read between two checks of the size. Even the largest stay within the budget of a unit. */
+    private static final int STEP = 4;
+
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
+    /** @param next the cursor of the next slice; 0 if this is the last */
+    public record Slice(List<Element> elements, long next) {}
+
+    private Elements() {}
+
+    /**
+     * Returns up to {@code limit} elements.
+     *
+     * @param cursor the position of the first one
+     */
+    public static Slice read(StoredCollection collection, long cursor, int limit) {
+        BiFunction<Long, Long, List<Element>> range = reader(collection);
+        long size = collection.type() == CollectionType.STREAM
+                ? new StreamElements(collection).positions()
+                : collection.length();
+        long at = Math.min(cursor, size);
+        long end = Math.min(size, at + limit);
+        List<Element> elements = new ArrayList<>();
+        PageUnavailable unavailable = null;
+        for (long bytes = 0; at < end && bytes < SLICE_BYTES; at = Math.min(end, at + STEP)) {
+            try {
+                for (Element element : range.apply(at, Math.min(end, at + STEP))) {
+                    elements.add(element);
+                    bytes += element.bytes();
+                }
+            } catch (PageUnavailable missed) {
+                // The other missing pages must be found in the same round.
+                unavailable = missed;
+            }
+        }
+        if (unavailable != null) {
+            throw unavailable;
+        }
+        return new Slice(elements, at == size ? 0 : at);
+    }
+
+    /** Returns a function from a range of positions to its elements. */
+    private static BiFunction<Long, Long, List<Element>> reader(StoredCollection collection) {
+        return switch (collection.type()) {
+            case HASH ->
+                (from, to) -> collection.dictionary().range(from, to).stream()
+                        .map(item -> Element.of(Kind.FIELD, item.key(), item.value()))
+                        .toList();
+            case LIST ->
+                (from, to) -> collection.primary().range(from, to).stream()
+                        .map(item -> Element.of(Kind.VALUE, item.value()))
+                        .toList();
+            case SET ->
+                (from, to) -> collection.dictionary().range(from, to).stream()
+                        .map(item -> Element.of(Kind.MEMBER, item.key()))
+                        .toList();
+            case ZSET ->
+                (from, to) -> new ScoredSet(collection)
+                        .range(from, to).stream()
+                                .map(entry -> Element.of(
+                                        Kind.SCORED_MEMBER, entry.member(), Bytes.utf8(Scores.format(entry.score()))))
+                                .toList();
+            case STREAM -> new StreamElements(collection)::range;
+        };
+    }
+
+    /** Adds elements. A field or member that exists is replaced. After an exception the collection must not be saved. */
+    public static void append(StoredCollection collection, List<Element> elements) throws CommandException {
+        List<Runnable> insertions = new ArrayList<>();
+        for (Element element : elements) {
+            if (!element.kind().type().equals(collection.type().label())) {
+                throw new CommandException("ERR the elements belong to different types of collections");
+            }
+            Bytes first = element.parts().getFirst();
+            Bytes last = element.parts().getLast();
+            switch (collection.type()) {
+                case HASH -> insertions.add(() -> collection.dictionary().put(first, last));
+                case SET -> insertions.add(() -> collection.dictionary().put(first, Bytes.EMPTY));
+                case ZSET -> {
+                    var entry = new ScoredSet.Entry(first, Scores.parse(last, Errors.NOT_A_FLOAT));
+                    insertions.add(() -> new ScoredSet(collection).put(entry));
+                }
+                case LIST -> collection.primary().insert(collection.length(), new Item(Bytes.EMPTY, first));
+                case STREAM -> new StreamElements(collection).append(element);
+            }
+        }
+        PageUnavailable.forEach(insertions, Runnable::run);
+    }
+
+    /** Returns the type of the collection to which an element belongs. */
+    public static CollectionType typeOf(Element element) {
+        return CollectionType.valueOf(element.kind().type().toUpperCase(Locale.ROOT));
+    }
+
+    /** Encodes elements: {@code (kind:varint count:varint part:string…)…}. */
+    public static Bytes pack(List<Element> elements) {
+        Packing packing = new Packing(elements.size() * Long.SIZE);
+        for (Element element : elements) {
+            packing.varint(KINDS.indexOf(element.kind())).varint(element.parts().size());
+            element.parts().forEach(packing::string);
+        }
+        return packing.toBytes();
+    }
+
+    /** The inverse of {@link #pack}. */
+    public static List<Element> unpack(Bytes packed) {
+        List<Element> elements = new ArrayList<>();
+        for (ByteBuffer from = packed.asBuffer(); from.hasRemaining(); ) {
+            Kind kind = KINDS.get((int) Packing.readVarint(from));
+            List<Bytes> parts = new ArrayList<>();
+            for (long left = Packing.readVarint(from); left > 0; left--) {
+                parts.add(Packing.readString(from));
+            }
+            elements.add(new Element(kind, parts));
+        }
+        return elements;
+    }
+}

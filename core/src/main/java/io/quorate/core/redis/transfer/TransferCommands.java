@@ -1,0 +1,164 @@
+package io.quorate.core.redis.transfer;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.Unit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The commands with which a gateway reads and replaces collections. They take stored keys, and so run in database 0. They
+ * are in no command table, so neither a client nor a script can call them.
+ */
+public final class TransferCommands {
+
+    /** The reply to a write whose key does not have the expected revision. The upload is discarded. */
+    public static final Reply CONDITION_FAILED = new Reply.Simple("CONDITION");
+
+    /** The reply to a write whose earlier parts have expired, or have been committed already. */
+    public static final Reply UPLOAD_MISSING = new Reply.Simple("MISSING");
+
+    private static final CommandSpec<LeaderCommand> READ =
+            CommandFamily.KEY.reads("QUORATE.READ", 4, "", TransferCommands::runRead);
+
+    /** Only the collection's key is declared: the permission for it covers its staging keys. */
+    private static final CommandSpec<LeaderCommand> WRITE =
+            CommandFamily.KEY.writes("QUORATE.WRITE", 8, "", TransferCommands::runWrite);
+
+    /**
+     * A part of a collection. Pages with the same revision belong to the same state.
+     *
+     * @param expiresMillis a Unix time, or {@link Record#NEVER}
+     * @param next the cursor of the next page; 0 if this is the last
+     */
+    public record Page(
+            String type, long length, Revision revision, long expiresMillis, List<Element> elements, long next) {}
+
+    private TransferCommands() {}
+
+    public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
+        return Stream.of(READ, WRITE)
+                .filter(spec -> spec.name().equals(command.word(0)))
+                .findFirst();
+    }
+
+    /** Returns a unit whose reply is a {@link #page}, an error, or null if the key does not exist. */
+    public static Unit read(Bytes key, long cursor, int limit) {
+        return Unit.of(new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit))));
+    }
+
+    private static Reply runRead(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Bytes key = arguments.at(1);
+        Optional<StoredCollection> found = open(keyspace, key);
+        if (found.isEmpty()) {
+            return Reply.NULL;
+        }
+        Elements.Slice slice = Elements.read(
+                found.get(), arguments.integer(2), Math.clamp(arguments.integer(3), 0, Elements.MAX_LIMIT));
+        return new Reply.Array(Stream.of(
+                        text(found.get().type().label()),
+                        text(found.get().length()),
+                        text(keyspace.revision(key)),
+                        text(keyspace.expiresMillis(key)),
+                        Elements.pack(slice.elements()),
+                        text(slice.next()))
+                .<Reply>map(Reply.Bulk::new)
+                .toList());
+    }
+
+    /** Decodes the reply to a {@link #read} that found a collection. */
+    public static Page page(Reply reply) {
+        List<Bytes> parts = ((Reply.Array) reply)
+                .items().stream().map(item -> ((Reply.Bulk) item).bytes()).toList();
+        return new Page(
+                parts.get(0).toString(),
+                Long.parseLong(parts.get(1).toString()),
+                Revision.parse(parts.get(2).toString()).orElseThrow(),
+                Long.parseLong(parts.get(3).toString()),
+                Elements.unpack(parts.get(4)),
+                Long.parseLong(parts.get(5).toString()));
+    }
+
+    /**
+     * Returns a unit that adds elements to those under {@code source}, and moves the result to {@code target}. Its reply is
+     * OK, an error, or one of the constants of this class.
+     *
+     * @param source a {@linkplain StagingKeys staging key}; empty for the first part
+     * @param target the next staging key, or the collection's key for the last part
+     * @param expected the revision that the collection's key must have; {@link Revision#NONE} if it must not exist
+     */
+    public static Unit write(
+            Bytes key,
+            Bytes source,
+            Bytes target,
+            Optional<Revision> expected,
+            Lifetime lifetime,
+            List<Element> elements) {
+        return Unit.of(new Arguments(List.of(
+                text(WRITE.name()),
+                key,
+                source,
+                target,
+                expected.map(TransferCommands::text).orElse(Bytes.EMPTY),
+                text(lifetime instanceof Lifetime.For(long millis) ? millis : 0),
+                text(lifetime instanceof Lifetime.Until(long unixMillis) ? unixMillis : Record.NEVER),
+                Elements.pack(elements))));
+    }
+
+    private static Reply runWrite(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Bytes key = arguments.at(1);
+        Bytes source = arguments.at(2);
+        Bytes target = arguments.at(3);
+        boolean isLast = target.equals(key);
+        if (!isLast && keyspace.exists(target)) {
+            return Reply.OK;
+        }
+        Optional<StoredCollection> staged = source.isEmpty() ? Optional.empty() : open(keyspace, source);
+        if (!source.isEmpty() && staged.isEmpty()) {
+            return UPLOAD_MISSING;
+        }
+        if (!arguments.at(4).isEmpty() && !arguments.at(4).equals(text(keyspace.revision(key)))) {
+            staged.ifPresent(_ -> keyspace.delete(source));
+            return CONDITION_FAILED;
+        }
+        List<Element> elements = Elements.unpack(arguments.at(7));
+        StoredCollection collection =
+                staged.orElseGet(() -> keyspace.newCollection(Elements.typeOf(elements.getFirst())));
+        Elements.append(collection, elements);
+        long ttlMillis = isLast ? arguments.integer(5) : StagingKeys.TTL_MILLIS;
+        long expiresMillis = ttlMillis > 0 ? keyspace.nowMillis() + ttlMillis : arguments.integer(6);
+        Bytes owner = staged.isPresent() ? source : target;
+        keyspace.save(owner, collection);
+        Value value = keyspace.valueFor(owner, target, true);
+        keyspace.delete(owner);
+        keyspace.put(
+                target, value, expiresMillis == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expiresMillis));
+        return Reply.OK;
+    }
+
+    private static Optional<StoredCollection> open(Keyspace keyspace, Bytes key) throws CommandException {
+        Optional<Value> stored = keyspace.stored(key);
+        return stored.isEmpty()
+                ? Optional.empty()
+                : keyspace.collection(key, CollectionType.of(stored.get()).orElseThrow(Errors::wrongType));
+    }
+
+    private static Bytes text(Object value) {
+        return Bytes.utf8(value.toString());
+    }
+}

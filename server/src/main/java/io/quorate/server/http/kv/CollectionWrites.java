@@ -1,0 +1,140 @@
+package io.quorate.server.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Condition;
+import io.quorate.api.Element;
+import io.quorate.api.ElementJson;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.transfer.StagingKeys;
+import io.quorate.core.redis.transfer.TransferCommands;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Query;
+import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.text.JsonDocuments;
+import io.quorate.server.text.MalformedJsonException;
+import io.vertx.core.http.HttpHeaders;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * {@code PUT /collections/{key}}: replaces a key with a collection. A large one is sent in numbered parts, which are
+ * assembled under {@link StagingKeys} and take the key's place with the last part.
+ */
+public final class CollectionWrites {
+
+    private static final List<String> PARAMETERS =
+            List.of(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
+    private static final int MAX_PARTS = 999_999_999;
+
+    /** Limits the time for which one request occupies the leader. */
+    private static final int MAX_ELEMENTS = 10_000;
+
+    private static final String USAGE = "The body must be {\"elements\":[…]} with up to " + MAX_ELEMENTS
+            + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
+    private static final JsonMapper MAPPER = new JsonMapper();
+
+    private final CollectionRuns runs;
+    private final HttpSettings settings;
+
+    public CollectionWrites(CollectionRuns runs, HttpSettings settings) {
+        this.runs = runs;
+        this.settings = settings;
+    }
+
+    public void handle(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        Bytes key = CollectionRuns.key(exchange);
+        Query query = exchange.query(PARAMETERS);
+        WriteParameters parameters = WriteParameters.of(exchange, query, true);
+        Optional<Revision> expected = expected(parameters.condition());
+        Lifetime lifetime = lifetime(parameters, query);
+        int part = query.number("part", 0, MAX_PARTS, 0);
+        boolean hasMore = query.flag("more");
+        Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
+        Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
+        exchange.readBody(
+                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
+                    Unit write = TransferCommands.write(key, source, target, expected, lifetime, elements(body, part));
+                    List<Unit> units = hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
+                    runs.run(exchange, key, true, units, replies -> respond(exchange, replies));
+                });
+    }
+
+    private static Optional<Revision> expected(Condition condition) {
+        return switch (condition) {
+            case Condition.Always _ -> Optional.empty();
+            case Condition.Absent _ -> Optional.of(Revision.NONE);
+            case Condition.AnyOf(List<Revision> one)
+            when one.size() == 1 && !one.contains(Revision.NONE) -> Optional.of(one.getFirst());
+            case Condition.AnyOf _, Condition.NoneOf _, Condition.Exists _ ->
+                throw ProblemException.badRequest(
+                        "A collection takes If-Match with one revision, or If-None-Match: *.");
+        };
+    }
+
+    private static Lifetime lifetime(WriteParameters parameters, Query query) {
+        Optional<String> until = query.text("expiresMillis");
+        if (until.isEmpty()) {
+            return parameters.lifetime().orElse(Lifetime.FOREVER);
+        }
+        if (!until.get().matches("\\d{1,18}") || parameters.lifetime().isPresent()) {
+            throw ProblemException.badRequest(
+                    "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
+        }
+        return new Lifetime.Until(Long.parseLong(until.get()));
+    }
+
+    private Bytes stagingKey(Bytes key, Query query, int parts) {
+        String upload = query.text("upload")
+                .filter(id -> id.matches("\\p{XDigit}{16}"))
+                .orElseThrow(() -> ProblemException.badRequest(
+                        "part and more require upload: 16 random hexadecimal digits, the same for all parts."));
+        return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, runs.partitioning());
+    }
+
+    private List<Element> elements(Bytes body, int part) {
+        JsonNode document;
+        try {
+            document = JsonDocuments.only(body.asUtf8().orElse(""));
+        } catch (MalformedJsonException malformed) {
+            throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
+        }
+        JsonNode array = document.path("elements");
+        if (document.size() != 1 || !array.isArray() || array.size() > MAX_ELEMENTS || (array.isEmpty() && part == 0)) {
+            throw ProblemException.badRequest(USAGE);
+        }
+        List<Element> elements = ElementJson.read(MAPPER.treeToValue(array, Object.class))
+                .orElseThrow(() -> ProblemException.badRequest(USAGE));
+        if (elements.stream()
+                .flatMap(element -> element.parts().stream())
+                .anyMatch(bytes -> bytes.length() > settings.maxValueBytes())) {
+            throw Representations.tooLarge(settings.maxValueBytes());
+        }
+        return elements;
+    }
+
+    /** The second reply has the new revision, unless the key has expired or the leader has stopped before it. */
+    private static void respond(Exchange exchange, List<Reply> replies) {
+        if (replies.getFirst().equals(TransferCommands.CONDITION_FAILED)) {
+            throw ProblemException.of(Problem.CONDITION_FAILED, "The condition does not hold. The key is unchanged.");
+        }
+        if (replies.getFirst().equals(TransferCommands.UPLOAD_MISSING)) {
+            throw ProblemException.of(
+                    Problem.SESSION_ENDED,
+                    "The upload is not at this part: it has expired or ended, or a part was skipped. Start a new one.");
+        }
+        if (replies.getLast() instanceof Reply.Array page) {
+            exchange.with(HttpHeaders.ETAG, "\"" + TransferCommands.page(page).revision() + '"');
+        }
+        exchange.empty(204);
+    }
+}
