@@ -27,25 +27,33 @@ public final class CommandFixture {
     /** The records before the first command, by stored key. */
     final Map<Bytes, Record> stored = new HashMap<>();
 
-    final Keyspace keyspace = new Keyspace(
-            new Keyspace.Context(
-                    1, NOW_MILLIS, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztn", 1), RedisEnvironment.NONE),
-            new Keyspace.Partition() {
-                private long ids;
-
-                @Override
-                public Optional<Record> unexpired(Bytes storedKey) {
-                    return Optional.ofNullable(stored.get(storedKey));
-                }
-
-                @Override
-                public Bytes newCollectionId(Bytes databasePrefix) {
-                    return PageKeys.id(databasePrefix, new Revision(1, 1), ids++);
-                }
-            });
+    final Keyspace keyspace;
 
     Permissions permissions = Permissions.ALL;
     private int reportedEvents;
+
+    public CommandFixture() {
+        this(NOW_MILLIS);
+    }
+
+    CommandFixture(long nowMillis) {
+        keyspace = new Keyspace(
+                new Keyspace.Context(
+                        1, nowMillis, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztn", 1), RedisEnvironment.NONE),
+                new Keyspace.Partition() {
+                    private long ids;
+
+                    @Override
+                    public Optional<Record> unexpired(Bytes storedKey) {
+                        return Optional.ofNullable(stored.get(storedKey));
+                    }
+
+                    @Override
+                    public Bytes newCollectionId(Bytes databasePrefix) {
+                        return PageKeys.id(databasePrefix, new Revision(1, 1), ids++);
+                    }
+                });
+    }
 
     /** Runs a space-separated command, and returns its reply as text. */
     public String call(String line) {
