@@ -30,6 +30,7 @@ abstract class RedisScenario {
     final ScenarioScript script = new ScenarioScript(cluster);
     Permissions granted = Permissions.ALL;
     long requestId = 1_000;
+    int drawnSeeds;
 
     @BeforeEach
     void w1Leads() {
@@ -42,6 +43,11 @@ abstract class RedisScenario {
             @Override
             public Permissions permissions(String user) {
                 return granted;
+            }
+
+            @Override
+            public int randomSeed() {
+                return ++drawnSeeds;
             }
 
             @Override
