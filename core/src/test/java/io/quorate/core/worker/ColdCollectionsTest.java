@@ -12,7 +12,8 @@ class ColdCollectionsTest extends RedisScenario {
 
     @BeforeEach
     void storeAndEvict() {
-        String members = IntStream.range(0, 2_000).mapToObj(index -> "m" + index).collect(Collectors.joining(" "));
+        String members =
+                IntStream.range(0, 2_000).mapToObj(index -> "m" + index).collect(Collectors.joining(" "));
         call(1, "SADD set " + members, "RPUSH list " + members, "SADD few m7 x", "SET text v");
         run("checkpoint w1", "evict w1");
     }

@@ -163,7 +163,9 @@ class KeyCommandsTest {
                 .contains("user:1", "user:2")
                 .doesNotContain("other");
         connection.call("HSET fields f v");
-        assertThat(connection.call("SCAN 0 TYPE string COUNT 1000")).contains("other").doesNotContain("fields");
+        assertThat(connection.call("SCAN 0 TYPE string COUNT 1000"))
+                .contains("other")
+                .doesNotContain("fields");
         assertThat(connection.call("SCAN 0 TYPE hash COUNT 1000")).isEqualTo("*2 $1 0 *1 $6 fields");
         assertThat(connection.call("KEYS user:?")).startsWith("*2 ").contains("user:1", "user:2");
         assertThat(connection.call("SCAN 0 COUNT 0")).isEqualTo("-ERR syntax error");

@@ -29,7 +29,8 @@ final class DictionaryScan {
     static LeaderCommand command(CollectionType type, Function<List<Item>, List<Reply>> format) {
         return (arguments, keyspace) -> {
             long cursor = cursor(arguments.word(2));
-            Dictionary dictionary = keyspace.collectionOrEmpty(arguments.at(1), type).dictionary();
+            Dictionary dictionary =
+                    keyspace.collectionOrEmpty(arguments.at(1), type).dictionary();
             Dictionary.Scanned found = dictionary.size() == 0
                     ? new Dictionary.Scanned(0, List.of())
                     : scan(dictionary, cursor, arguments, keyspace.budget());
@@ -61,7 +62,8 @@ final class DictionaryScan {
             }
         }
         Dictionary.Scanned all = dictionary.scan(cursor, Math.min(count, MAX_COUNT));
-        return new Dictionary.Scanned(all.cursor(), all.items().stream().filter(filter).toList());
+        return new Dictionary.Scanned(
+                all.cursor(), all.items().stream().filter(filter).toList());
     }
 
     private static Predicate<Item> matching(Glob glob, Budget budget) {

@@ -1,6 +1,5 @@
 package io.quorate.core.redis.collection;
 
-import io.quorate.core.redis.Budget;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
@@ -9,6 +8,7 @@ import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
@@ -74,6 +74,10 @@ final class Elements {
         return items.stream().map(part).<Reply>map(Reply.Bulk::new).toList();
     }
 
+    static long bytes(List<Item> items) {
+        return items.stream().mapToLong(item -> (long) item.key().length() + item.value().length()).sum();
+    }
+
     /** Applies a function to every element; see {@link PageUnavailable#forEach}. */
     static <T, R> List<R> map(Collection<T> elements, Function<T, R> function) {
         List<R> results = new ArrayList<>(elements.size());
@@ -88,10 +92,15 @@ final class Elements {
 
     /** Converts the value of each field. It stops early if repeated fields add up to more than a command may read. */
     static List<Reply> lookUp(
-            StoredCollection collection, List<Bytes> fields, Keyspace keyspace, Function<Optional<Bytes>, Reply> format) {
+            StoredCollection collection,
+            List<Bytes> fields,
+            Keyspace keyspace,
+            Function<Optional<Bytes>, Reply> format) {
         long[] bytes = {0};
         return map(fields, field -> {
-            Optional<Bytes> value = keyspace.budget().isExceeded() ? Optional.empty() : collection.dictionary().get(field);
+            Optional<Bytes> value = keyspace.budget().isExceeded()
+                    ? Optional.empty()
+                    : collection.dictionary().get(field);
             bytes[0] += value.orElse(Bytes.EMPTY).length();
             if (bytes[0] > Budget.MAX_READ_BYTES) {
                 keyspace.budget().exceed(Budget.READS_TOO_MUCH);
@@ -102,14 +111,17 @@ final class Elements {
 
     /** The command that returns the length of a collection. */
     static LeaderCommand length(CollectionType type) {
-        return (arguments, keyspace) -> new Reply.Int(keyspace.collectionOrEmpty(arguments.at(1), type).length());
+        return (arguments, keyspace) ->
+                new Reply.Int(keyspace.collectionOrEmpty(arguments.at(1), type).length());
     }
 
     /** The command that removes fields from a hash, or members from a set. */
     static LeaderCommand remove(CollectionType type, String event) {
         return (arguments, keyspace) -> {
             StoredCollection collection = keyspace.collectionOrEmpty(arguments.at(1), type);
-            long removed = countIf(arguments.from(2), field -> collection.dictionary().remove(field).isPresent());
+            long removed = countIf(
+                    arguments.from(2),
+                    field -> collection.dictionary().remove(field).isPresent());
             if (removed > 0) {
                 keyspace.save(arguments.at(1), collection, event);
             }

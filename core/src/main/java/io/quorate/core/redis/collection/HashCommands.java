@@ -33,25 +33,55 @@ public final class HashCommands {
                     set(arguments, keyspace);
                     return Reply.OK;
                 }),
-                HASH.writes("HSETNX", 4, "Sets a field that does not exist.",
-                        (arguments, keyspace) -> field(arguments, keyspace).isPresent() ? Reply.ZERO : set(arguments, keyspace)),
+                HASH.writes(
+                        "HSETNX",
+                        4,
+                        "Sets a field that does not exist.",
+                        (arguments, keyspace) ->
+                                field(arguments, keyspace).isPresent() ? Reply.ZERO : set(arguments, keyspace)),
                 HASH.writes("HDEL", -3, "Deletes fields of a hash.", Elements.remove(CollectionType.HASH, "hdel")),
                 HASH.writes("HINCRBY", 4, "Increments a field by an integer.", HashCommands::add),
                 HASH.writes("HINCRBYFLOAT", 4, "Increments a field by a decimal amount.", HashCommands::addDecimal),
-                HASH.reads("HGET", 3, "Returns the value of a field.",
+                HASH.reads(
+                        "HGET",
+                        3,
+                        "Returns the value of a field.",
                         (arguments, keyspace) -> Elements.bulkOrNull(field(arguments, keyspace))),
                 HASH.reads("HMGET", -3, "Returns the values of fields.", HashCommands::getSeveral),
-                HASH.reads("HEXISTS", 3, "Returns whether a field exists.",
-                        (arguments, keyspace) -> Reply.flag(field(arguments, keyspace).isPresent())),
-                HASH.reads("HSTRLEN", 3, "Returns the length of a field's value.",
-                        (arguments, keyspace) -> new Reply.Int(field(arguments, keyspace).orElse(Bytes.EMPTY).length())),
+                HASH.reads(
+                        "HEXISTS",
+                        3,
+                        "Returns whether a field exists.",
+                        (arguments, keyspace) ->
+                                Reply.flag(field(arguments, keyspace).isPresent())),
+                HASH.reads(
+                        "HSTRLEN",
+                        3,
+                        "Returns the length of a field's value.",
+                        (arguments, keyspace) -> new Reply.Int(
+                                field(arguments, keyspace).orElse(Bytes.EMPTY).length())),
                 HASH.reads("HLEN", 2, "Counts the fields of a hash.", Elements.length(CollectionType.HASH)),
-                HASH.reads("HGETALL", 2, "Returns all fields and values.", getAll(items -> new Reply.Pairs(pairs(items)))),
-                HASH.reads("HKEYS", 2, "Returns all fields.", getAll(items -> new Reply.Array(Elements.bulks(items, Item::key)))),
-                HASH.reads("HVALS", 2, "Returns all values.", getAll(items -> new Reply.Array(Elements.bulks(items, Item::value)))),
-                HASH.reads("HRANDFIELD", -2, "Returns random fields.",
+                HASH.reads(
+                        "HGETALL", 2, "Returns all fields and values.", getAll(items -> new Reply.Pairs(pairs(items)))),
+                HASH.reads(
+                        "HKEYS",
+                        2,
+                        "Returns all fields.",
+                        getAll(items -> new Reply.Array(Elements.bulks(items, Item::key)))),
+                HASH.reads(
+                        "HVALS",
+                        2,
+                        "Returns all values.",
+                        getAll(items -> new Reply.Array(Elements.bulks(items, Item::value)))),
+                HASH.reads(
+                        "HRANDFIELD",
+                        -2,
+                        "Returns random fields.",
                         RandomPicks.command(CollectionType.HASH, Optional.of("WITHVALUES"), Reply.Bulk::new)),
-                HASH.reads("HSCAN", -3, "Iterates over a hash with a cursor.",
+                HASH.reads(
+                        "HSCAN",
+                        -3,
+                        "Iterates over a hash with a cursor.",
                         DictionaryScan.command(CollectionType.HASH, items -> Reply.flattened(pairs(items)))));
     }
 
@@ -64,7 +94,8 @@ public final class HashCommands {
     }
 
     private static Reply getSeveral(Arguments arguments, Keyspace keyspace) throws CommandException {
-        return new Reply.Array(Elements.lookUp(open(arguments, keyspace), arguments.from(2), keyspace, Elements::bulkOrNull));
+        return new Reply.Array(
+                Elements.lookUp(open(arguments, keyspace), arguments.from(2), keyspace, Elements::bulkOrNull));
     }
 
     private static LeaderCommand getAll(Function<List<Item>, Reply> format) {
@@ -90,7 +121,8 @@ public final class HashCommands {
         for (int index = 2; index < arguments.count(); index += 2) {
             items.add(new Item(arguments.at(index), arguments.at(index + 1)));
         }
-        long added = Elements.countIf(items, item -> hash.dictionary().put(item.key(), item.value()).isEmpty());
+        long added = Elements.countIf(
+                items, item -> hash.dictionary().put(item.key(), item.value()).isEmpty());
         keyspace.save(arguments.at(1), hash, "hset");
         return new Reply.Int(added);
     }
@@ -111,7 +143,8 @@ public final class HashCommands {
     private static Reply addDecimal(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes amount = arguments.at(3);
         if (Numbers.decimal(amount).isEmpty()) {
-            throw new CommandException(Numbers.isInfinite(amount) ? "ERR value is NaN or Infinity" : Errors.NOT_A_FLOAT);
+            throw new CommandException(
+                    Numbers.isInfinite(amount) ? "ERR value is NaN or Infinity" : Errors.NOT_A_FLOAT);
         }
         StoredCollection hash = open(arguments, keyspace);
         Bytes number = hash.dictionary().get(arguments.at(2)).orElseGet(() -> Bytes.utf8("0"));

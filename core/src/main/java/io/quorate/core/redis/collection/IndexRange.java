@@ -1,6 +1,5 @@
 package io.quorate.core.redis.collection;
 
-
 /** The positions from {@code from} to {@code to}, exclusive. */
 record IndexRange(long from, long to) {
 

@@ -32,12 +32,17 @@ public final class ListCommands {
                 LIST.writes("LPOP", -2, "Removes and returns the first elements.", pop(true)),
                 LIST.writes("RPOP", -2, "Removes and returns the last elements.", pop(false)),
                 LIST.writes("LMPOP", -4, "Pops from the first list that exists.", popSeveral(false))
-                        .withKeys(0, 0, 0).withCountedKeys(1),
-                LIST.writes("LMOVE", 5, "Moves an element to another list.", move(true, false)).withKeys(1, 2, 1),
-                LIST.writes("RPOPLPUSH", 3, "Moves the last element to the start of a list.", move(false, false)).withKeys(1, 2, 1),
+                        .withKeys(0, 0, 0)
+                        .withCountedKeys(1),
+                LIST.writes("LMOVE", 5, "Moves an element to another list.", move(true, false))
+                        .withKeys(1, 2, 1),
+                LIST.writes("RPOPLPUSH", 3, "Moves the last element to the start of a list.", move(false, false))
+                        .withKeys(1, 2, 1),
                 blocking("BLPOP", -3, "LPOP", popAny(true)).withKeys(1, -2, 1),
                 blocking("BRPOP", -3, "RPOP", popAny(false)).withKeys(1, -2, 1),
-                blocking("BLMPOP", -5, "LMPOP", popSeveral(true)).withKeys(0, 0, 0).withCountedKeys(2),
+                blocking("BLMPOP", -5, "LMPOP", popSeveral(true))
+                        .withKeys(0, 0, 0)
+                        .withCountedKeys(2),
                 blocking("BLMOVE", 6, "LMOVE", move(true, true)).withKeys(1, 2, 1),
                 blocking("BRPOPLPUSH", 4, "RPOPLPUSH", move(false, true)).withKeys(1, 2, 1),
                 LIST.reads("LLEN", 2, "Returns the length of a list.", Elements.length(CollectionType.LIST)),
@@ -175,7 +180,8 @@ public final class ListCommands {
         StoredCollection list = open(arguments.at(1), keyspace);
         return list.length() == 0
                 ? Reply.NULL
-                : Elements.bulkOrNull(position(arguments, list).map(at -> list.primary().get(at).value()));
+                : Elements.bulkOrNull(position(arguments, list)
+                        .map(at -> list.primary().get(at).value()));
     }
 
     private static Reply set(Arguments arguments, Keyspace keyspace) throws CommandException {

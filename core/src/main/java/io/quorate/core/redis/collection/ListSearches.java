@@ -35,7 +35,9 @@ final class ListSearches {
         long limit = maxLength == 0 ? list.size() : Math.min(maxLength, list.size());
         long matches = 0;
         long compared = 0;
-        for (int chunk = FIRST_CHUNK; compared < limit && found.size() < wanted; chunk = Math.min(chunk * CHUNK_GROWTH, MAX_CHUNK)) {
+        for (int chunk = FIRST_CHUNK;
+                compared < limit && found.size() < wanted;
+                chunk = Math.min(chunk * CHUNK_GROWTH, MAX_CHUNK)) {
             long end = Math.min(limit, compared + chunk);
             List<Item> items = rank > 0
                     ? list.examine(compared, end)
@@ -70,7 +72,8 @@ final class ListSearches {
                         + " second ... or use negative to start from the end of the list");
             }
         }
-        Tree list = keyspace.collectionOrEmpty(arguments.at(1), CollectionType.LIST).primary();
+        Tree list =
+                keyspace.collectionOrEmpty(arguments.at(1), CollectionType.LIST).primary();
         List<Reply> found = find(list, arguments.at(2), rank, count < 0 ? 1 : count, maxLength, keyspace).stream()
                 .<Reply>map(Reply.Int::new)
                 .toList();

@@ -1,6 +1,5 @@
 package io.quorate.core.redis.collection;
 
-import java.util.stream.LongStream;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * The arguments of HRANDFIELD, SRANDMEMBER and ZRANDMEMBER, and their choice of elements.
@@ -72,16 +72,24 @@ record RandomPicks(long count, boolean withValues) {
         if (size == 0 || count >= size) {
             return dictionary.range(0, size);
         }
-        int picks = (int) Math.min(Math.abs(count), Budget.MAX_ELEMENTS + 1L);
+        if (Math.abs(count) > Budget.MAX_ELEMENTS) {
+            keyspace.budget().exceed("at most " + Budget.MAX_ELEMENTS + " elements can be picked at a time");
+            return List.of();
+        }
+        int picks = (int) Math.abs(count);
         Bytes seed = Bytes.utf8(Integer.toString(keyspace.randomSeed()));
-        Collection<Long> positions =
-                count < 0 ? LongStream.range(0, picks).mapToObj(index -> draw(seed, index, size)).toList() : distinct(picks, size, seed);
+        Collection<Long> positions = count < 0
+                ? LongStream.range(0, picks)
+                        .mapToObj(index -> draw(seed, index, size))
+                        .toList()
+                : distinct(picks, size, seed);
         Map<Long, Item> read = new LinkedHashMap<>();
         List<Item> items = Elements.map(
                 positions,
-                position -> read.computeIfAbsent(position, _ -> dictionary.range(position, position + 1).getFirst()));
+                position -> read.computeIfAbsent(
+                        position, _ -> dictionary.range(position, position + 1).getFirst()));
         keyspace.collectionPages().admit(collection.type(), (long) picks - read.size());
-        if (items.stream().mapToLong(item -> (long) item.key().length() + item.value().length()).sum() > Budget.MAX_READ_BYTES) {
+        if (Elements.bytes(items) > Budget.MAX_READ_BYTES) {
             keyspace.budget().exceed(Budget.READS_TOO_MUCH);
         }
         return keyspace.budget().isExceeded() ? List.of() : items;

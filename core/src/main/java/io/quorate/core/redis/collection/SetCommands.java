@@ -2,6 +2,7 @@ package io.quorate.core.redis.collection;
 
 import static io.quorate.core.redis.CommandFamily.SET;
 
+import io.quorate.core.redis.Budget;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
@@ -29,6 +30,9 @@ public final class SetCommands {
     /** The size up to which Redis keeps a set of integers in ascending order. */
     private static final int MAX_SORTED = 512;
 
+    /** What a member takes in a page in addition to its bytes. It lets an oversized result fail before it is built. */
+    private static final long MEMBER_OVERHEAD_BYTES = 7;
+
     private SetCommands() {}
 
     public static List<CommandSpec<LeaderCommand>> all() {
@@ -36,22 +40,39 @@ public final class SetCommands {
                 SET.writes("SADD", -3, "Adds members to a set.", SetCommands::add),
                 SET.writes("SREM", -3, "Removes members from a set.", Elements.remove(CollectionType.SET, "srem")),
                 SET.writes("SPOP", -2, "Removes and returns random members.", SetCommands::pop),
-                SET.writes("SMOVE", 4, "Moves a member to another set.", SetCommands::move).withKeys(1, 2, 1),
+                SET.writes("SMOVE", 4, "Moves a member to another set.", SetCommands::move)
+                        .withKeys(1, 2, 1),
                 SET.reads("SCARD", 2, "Counts the members of a set.", Elements.length(CollectionType.SET)),
-                SET.reads("SISMEMBER", 3, "Returns whether a set has a member.",
+                SET.reads(
+                        "SISMEMBER",
+                        3,
+                        "Returns whether a set has a member.",
                         (arguments, keyspace) -> contains(arguments, keyspace).getFirst()),
-                SET.reads("SMISMEMBER", -3, "Returns whether a set has each of several members.",
+                SET.reads(
+                        "SMISMEMBER",
+                        -3,
+                        "Returns whether a set has each of several members.",
                         (arguments, keyspace) -> new Reply.Array(contains(arguments, keyspace))),
                 SET.reads("SMEMBERS", 2, "Returns all members.", combine(SetOperations::union)),
-                SET.reads("SRANDMEMBER", -2, "Returns random members.",
+                SET.reads(
+                        "SRANDMEMBER",
+                        -2,
+                        "Returns random members.",
                         RandomPicks.command(CollectionType.SET, Optional.empty(), Reply.Bulk::new)),
-                SET.reads("SSCAN", -3, "Iterates over a set with a cursor.",
+                SET.reads(
+                        "SSCAN",
+                        -3,
+                        "Iterates over a set with a cursor.",
                         DictionaryScan.command(CollectionType.SET, SetCommands::members)),
-                SET.reads("SUNION", -2, "Returns the union of sets.", combine(SetOperations::union)).withKeys(1, -1, 1),
-                SET.reads("SINTER", -2, "Returns the intersection of sets.", combine(SetOperations::intersection)).withKeys(1, -1, 1),
-                SET.reads("SDIFF", -2, "Returns the difference of sets.", combine(SetOperations::difference)).withKeys(1, -1, 1),
+                SET.reads("SUNION", -2, "Returns the union of sets.", combine(SetOperations::union))
+                        .withKeys(1, -1, 1),
+                SET.reads("SINTER", -2, "Returns the intersection of sets.", combine(SetOperations::intersection))
+                        .withKeys(1, -1, 1),
+                SET.reads("SDIFF", -2, "Returns the difference of sets.", combine(SetOperations::difference))
+                        .withKeys(1, -1, 1),
                 SET.reads("SINTERCARD", -3, "Counts the members of an intersection.", SetCommands::countCommon)
-                        .withKeys(0, 0, 0).withCountedKeys(1),
+                        .withKeys(0, 0, 0)
+                        .withCountedKeys(1),
                 store("SUNIONSTORE", "Stores the union of sets.", SetOperations::union),
                 store("SINTERSTORE", "Stores the intersection of sets.", SetOperations::intersection),
                 store("SDIFFSTORE", "Stores the difference of sets.", SetOperations::difference));
@@ -78,7 +99,8 @@ public final class SetCommands {
     private static List<Reply> members(List<Item> items) {
         boolean isSorted = items.size() <= MAX_SORTED
                 && items.stream().allMatch(item -> Arguments.number(item.key()).isPresent());
-        Comparator<Item> byNumber = Comparator.comparing(item -> Arguments.number(item.key()).orElseThrow());
+        Comparator<Item> byNumber =
+                Comparator.comparing(item -> Arguments.number(item.key()).orElseThrow());
         return Elements.bulks(isSorted ? items.stream().sorted(byNumber).toList() : items, Item::key);
     }
 
@@ -97,7 +119,8 @@ public final class SetCommands {
     }
 
     private static List<Reply> contains(Arguments arguments, Keyspace keyspace) throws CommandException {
-        return Elements.lookUp(open(arguments.at(1), keyspace), arguments.from(2), keyspace, found -> Reply.flag(found.isPresent()));
+        return Elements.lookUp(
+                open(arguments.at(1), keyspace), arguments.from(2), keyspace, found -> Reply.flag(found.isPresent()));
     }
 
     private static Reply pop(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -112,7 +135,9 @@ public final class SetCommands {
             PageUnavailable.forEach(popped, item -> set.dictionary().remove(item.key()));
             keyspace.save(arguments.at(1), set, "spop");
         }
-        return hasCount ? new Reply.Members(members(popped)) : Elements.bulkOrNull(popped.stream().findFirst().map(Item::key));
+        return hasCount
+                ? new Reply.Members(members(popped))
+                : Elements.bulkOrNull(popped.stream().findFirst().map(Item::key));
     }
 
     private static Reply move(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -137,10 +162,16 @@ public final class SetCommands {
         return (arguments, keyspace) -> new Reply.Members(members(operation.apply(open(arguments.from(1), keyspace))));
     }
 
-    private static CommandSpec<LeaderCommand> store(String name, String summary, Function<List<Dictionary>, List<Item>> operation) {
+    private static CommandSpec<LeaderCommand> store(
+            String name, String summary, Function<List<Dictionary>, List<Item>> operation) {
         LeaderCommand command = (arguments, keyspace) -> {
+            List<Item> members = operation.apply(open(arguments.from(2), keyspace));
+            if (Elements.bytes(members) + MEMBER_OVERHEAD_BYTES * members.size() > Budget.MAX_CHANGED_BYTES) {
+                keyspace.budget().exceed("the result has more than " + Budget.MAX_CHANGED_BYTES + " bytes: use SSCAN and SADD");
+                return Reply.NULL;
+            }
             StoredCollection result = keyspace.newCollection(CollectionType.SET);
-            operation.apply(open(arguments.from(2), keyspace)).forEach(item -> result.dictionary().put(item.key(), Bytes.EMPTY));
+            members.forEach(item -> result.dictionary().put(item.key(), Bytes.EMPTY));
             return Elements.store(keyspace, arguments.at(1), result, arguments.name());
         };
         return SET.writes(name, -3, summary, command).withKeys(1, -1, 1).withDestination(1);
@@ -160,6 +191,7 @@ public final class SetCommands {
             limit = Elements.atLeast(0, arguments.at(index + 1), "LIMIT can't be negative");
         }
         List<Dictionary> sets = open(arguments.words().subList(2, end), keyspace);
-        return new Reply.Int(SetOperations.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit).size());
+        return new Reply.Int(SetOperations.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit)
+                .size());
     }
 }

@@ -22,7 +22,10 @@ final class SetOperations {
     private SetOperations() {}
 
     static List<Item> union(List<Dictionary> sets) {
-        return Elements.map(new LinkedHashSet<>(sets), SetOperations::all).stream().flatMap(List::stream).distinct().toList();
+        return Elements.map(new LinkedHashSet<>(sets), SetOperations::all).stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     static List<Item> intersection(List<Dictionary> sets) {
@@ -30,7 +33,10 @@ final class SetOperations {
     }
 
     static List<Item> intersection(List<Dictionary> sets, long limit) {
-        List<Dictionary> bySize = sets.stream().distinct().sorted(Comparator.comparingLong(Dictionary::size)).toList();
+        List<Dictionary> bySize = sets.stream()
+                .distinct()
+                .sorted(Comparator.comparingLong(Dictionary::size))
+                .toList();
         Dictionary smallest = bySize.getFirst();
         List<Item> common = new ArrayList<>();
         for (long from = 0; from < smallest.size() && common.size() < limit; ) {

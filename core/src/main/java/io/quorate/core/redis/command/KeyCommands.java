@@ -2,11 +2,11 @@ package io.quorate.core.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.KEY;
 
-import io.quorate.core.collection.StoredCollection;
-import io.quorate.api.Value;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
@@ -43,12 +43,15 @@ final class KeyCommands {
     }
 
     private static Reply type(Arguments arguments, Keyspace keyspace) {
-        return new Reply.Simple(keyspace.stored(arguments.at(1))
-.map(KeyCommands::typeName).orElse("none"));
+        return new Reply.Simple(
+                keyspace.stored(arguments.at(1)).map(KeyCommands::typeName).orElse("none"));
     }
 
     static String typeName(Value value) {
-        return CollectionType.of(value).or(() -> StoredCollection.summarizedType(value)).map(CollectionType::label).orElse("string");
+        return CollectionType.of(value)
+                .or(() -> StoredCollection.summarizedType(value))
+                .map(CollectionType::label)
+                .orElse("string");
     }
 
     private static Reply delete(Arguments arguments, Keyspace keyspace) {

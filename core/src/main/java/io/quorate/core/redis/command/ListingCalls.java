@@ -42,7 +42,8 @@ public final class ListingCalls {
                         "KEYS",
                         2,
                         "Returns the keys that match a pattern.",
-                        (arguments, keyspace) -> new Reply.Array(List.copyOf(matching(new Glob(arguments.at(1)), keyspace)))),
+                        (arguments, keyspace) ->
+                                new Reply.Array(List.copyOf(matching(new Glob(arguments.at(1)), keyspace)))),
                 CommandFamily.LISTING.keyless(
                         "DBSIZE",
                         1,
@@ -75,9 +76,11 @@ public final class ListingCalls {
         List<Reply.Bulk> found = new ArrayList<>();
         Optional<Bytes> next = addPage(found, options.glob(), from, Math.max(MIN_SCAN_KEYS, options.count()), keyspace);
         if (options.type().isPresent()) {
-            found.removeIf(key -> keyspace.stored(key.bytes()).filter(options::admits).isEmpty());
+            found.removeIf(
+                    key -> keyspace.stored(key.bytes()).filter(options::admits).isEmpty());
         }
-        return new Reply.Array(List.of(Reply.bulk(next.map(ListingCalls::cursor).orElse("0")), new Reply.Array(List.copyOf(found))));
+        return new Reply.Array(
+                List.of(Reply.bulk(next.map(ListingCalls::cursor).orElse("0")), new Reply.Array(List.copyOf(found))));
     }
 
     /** Adds the matching keys of a page; returns the start of the next page. */

@@ -2,7 +2,6 @@ package io.quorate.core.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.NUMBER;
 
-import io.quorate.core.redis.Numbers;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
@@ -12,6 +11,7 @@ import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Numbers;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 import java.util.Optional;

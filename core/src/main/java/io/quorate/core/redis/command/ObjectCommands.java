@@ -2,11 +2,10 @@ package io.quorate.core.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.KEY;
 
-import java.util.Optional;
+import io.quorate.api.Bytes;
+import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
-import io.quorate.api.Value;
-import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
@@ -16,6 +15,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import java.util.List;
+import java.util.Optional;
 
 /** OBJECT ENCODING and MEMORY USAGE, which key browsers send for every key that they show. */
 final class ObjectCommands {
@@ -48,7 +48,8 @@ final class ObjectCommands {
             throw Errors.arity("object|encoding");
         }
         return keyspace.stored(arguments.at(2))
-                .map(value -> Reply.bulk(open(value, keyspace).map(ObjectCommands::encoding).orElseGet(() -> encoding(value.bytes()))))
+                .map(value -> Reply.bulk(
+                        open(value, keyspace).map(ObjectCommands::encoding).orElseGet(() -> encoding(value.bytes()))))
                 .orElse(Reply.NULL);
     }
 
@@ -96,16 +97,22 @@ final class ObjectCommands {
         long keyBytes =
                 Databases.stored(keyspace.context().database(), arguments.at(2)).length();
         return keyspace.stored(arguments.at(2))
-                .<Reply>map(value -> new Reply.Int(
-                        RECORD_OVERHEAD_BYTES + keyBytes + value.bytes().length()
-                        + open(value, keyspace).filter(StoredCollection::hasPages).map(ObjectCommands::pageBytes).orElse(0L)))
+                .<Reply>map(value -> new Reply.Int(RECORD_OVERHEAD_BYTES
+                        + keyBytes
+                        + value.bytes().length()
+                        + open(value, keyspace)
+                                .filter(StoredCollection::hasPages)
+                                .map(ObjectCommands::pageBytes)
+                                .orElse(0L)))
                 .orElse(Reply.NULL);
     }
 
     /** Extrapolates from the first elements. A sorted set stores each member twice. */
     private static long pageBytes(StoredCollection collection) {
         double average = collection.primary().examine(0, Math.min(SAMPLES, collection.length())).stream()
-                .mapToInt(item -> ELEMENT_OVERHEAD_BYTES + item.key().length() + item.value().length())
+                .mapToInt(item -> ELEMENT_OVERHEAD_BYTES
+                        + item.key().length()
+                        + item.value().length())
                 .average()
                 .orElse(0);
         return Math.round(average * collection.length()) * (collection.type() == CollectionType.ZSET ? 2 : 1);

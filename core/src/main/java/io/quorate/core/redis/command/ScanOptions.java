@@ -1,14 +1,14 @@
 package io.quorate.core.redis.command;
 
-import io.quorate.api.Value;
-import java.util.Optional;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
+import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The options of SCAN.
@@ -29,8 +29,7 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
             switch (arguments.word(index)) {
                 case "MATCH" -> glob = new Glob(arguments.at(index + 1));
                 case "COUNT" -> count = arguments.integer(index + 1);
-                case "TYPE" ->
-                    type = Optional.of(arguments.word(index + 1).toLowerCase(Locale.ROOT));
+                case "TYPE" -> type = Optional.of(arguments.word(index + 1).toLowerCase(Locale.ROOT));
                 default -> throw Errors.syntax();
             }
         }

@@ -1,7 +1,5 @@
 package io.quorate.core.replica.lead;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
@@ -14,9 +12,11 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.Lookup;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

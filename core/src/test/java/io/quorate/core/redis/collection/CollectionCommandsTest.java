@@ -20,7 +20,8 @@ class CollectionCommandsTest {
 
     @BeforeEach
     void createKeys() {
-        List.of("HSET h n 5 a x", "RPUSH l a b a c a", "SADD s 10 -1 2", "SADD t 2 x").forEach(redis::call);
+        List.of("HSET h n 5 a x", "RPUSH l a b a c a", "SADD s 10 -1 2", "SADD t 2 x")
+                .forEach(redis::call);
         redis.events();
     }
 
@@ -62,32 +63,49 @@ class CollectionCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"RPOPLPUSH l h", "SMOVE s h 2", "SINTER none h", "BITCOUNT h -1 -2", "SETRANGE h 9999999 x"})
+    @ValueSource(
+            strings = {"RPOPLPUSH l h", "SMOVE s h 2", "SINTER none h", "BITCOUNT h -1 -2", "SETRANGE h 9999999 x"})
     void aWrongTypeChangesNothing(String command) {
         assertThat(redis.call(command)).startsWith("WRONGTYPE");
         assertThat(redis.events()).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"HSET h a %s", "HINCRBY h %s 1", "RPUSH l a %s", "LSET l 0 %s", "LINSERT l AFTER a %s", "SADD s %s"})
+    @ValueSource(
+            strings = {
+                "HSET h a %s",
+                "HINCRBY h %s 1",
+                "RPUSH l a %s",
+                "LSET l 0 %s",
+                "LINSERT l AFTER a %s",
+                "SADD s %s"
+            })
     void anElementIsLimitedLikeAValue(String command) {
         assertThat(redis.call(command.replace("%s", "x".repeat((1 << 20) + 1)))).endsWith("(MAX_VALUE_BYTES)");
     }
 
     @Test
     void aReplyIsLimitedEvenIfItRepeatsOneElement() {
+        redis.call("SADD big " + "x".repeat(100_000));
+        assertThat(redis.call("SRANDMEMBER big -200")).contains("read fewer at a time");
+    }
+
+    @Test
+    void theNumberOfRandomPicksIsLimited() {
         assertThat(redis.call("SRANDMEMBER s -9999999999")).contains("at most 250000 elements");
     }
 
     @Test
     void aScanAndRandomPopsReturnEachMemberOnce() {
-        List<String> members = IntStream.range(0, 1_000).mapToObj(index -> "m" + index).toList();
+        List<String> members =
+                IntStream.range(0, 1_000).mapToObj(index -> "m" + index).toList();
         redis.call("SADD big " + String.join(" ", members));
         List<String> scanned = new ArrayList<>();
         List<String> popped = new ArrayList<>();
         String cursor = "0";
         for (int page = 0; page < 10; page++) {
-            List<String> reply = List.of(redis.call("SSCAN big " + cursor + " COUNT 100").split(" "));
+            List<String> reply =
+                    List.of(redis.call("SSCAN big " + cursor + " COUNT 100").split(" "));
             cursor = reply.getFirst();
             scanned.addAll(reply.subList(1, reply.size()));
         }

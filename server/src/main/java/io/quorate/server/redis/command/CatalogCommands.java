@@ -2,10 +2,10 @@ package io.quorate.server.redis.command;
 
 import static io.quorate.core.redis.CommandFamily.SERVER;
 
-import io.quorate.core.redis.CommandFamily;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
@@ -116,7 +116,11 @@ final class CatalogCommands {
                         new Reply.Pairs(List.of(
                                 ConnectionCommands.pair("summary", Reply.bulk(spec.summary())),
                                 ConnectionCommands.pair(
-                                        "group", Reply.bulk(spec.family() == CommandFamily.ZSET ? "sorted-set" : spec.family().label()))))))
+                                        "group",
+                                        Reply.bulk(
+                                                spec.family() == CommandFamily.ZSET
+                                                        ? "sorted-set"
+                                                        : spec.family().label()))))))
                 .toList());
     }
 

@@ -143,7 +143,8 @@ final class ScanCommand {
 
     private void addPage(ScanPositions.Position position, ScanOutcome.Page page) {
         for (KeyedRecord each : page.records()) {
-            if (options.glob().matches(each.key()) && options.admits(each.record().value())) {
+            if (options.glob().matches(each.key())
+                    && options.admits(each.record().value())) {
                 found.add(new Reply.Bulk(each.key()));
             }
         }
