@@ -75,7 +75,9 @@ final class Elements {
     }
 
     static long bytes(List<Item> items) {
-        return items.stream().mapToLong(item -> (long) item.key().length() + item.value().length()).sum();
+        return items.stream()
+                .mapToLong(item -> (long) item.key().length() + item.value().length())
+                .sum();
     }
 
     /** Applies a function to every element; see {@link PageUnavailable#forEach}. */

@@ -2,7 +2,6 @@ package io.quorate.core.redis.collection;
 
 import static io.quorate.core.redis.CommandFamily.SET;
 
-import io.quorate.core.redis.Budget;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
@@ -10,6 +9,7 @@ import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
@@ -167,7 +167,8 @@ public final class SetCommands {
         LeaderCommand command = (arguments, keyspace) -> {
             List<Item> members = operation.apply(open(arguments.from(2), keyspace));
             if (Elements.bytes(members) + MEMBER_OVERHEAD_BYTES * members.size() > Budget.MAX_CHANGED_BYTES) {
-                keyspace.budget().exceed("the result has more than " + Budget.MAX_CHANGED_BYTES + " bytes: use SSCAN and SADD");
+                keyspace.budget()
+                        .exceed("the result has more than " + Budget.MAX_CHANGED_BYTES + " bytes: use SSCAN and SADD");
                 return Reply.NULL;
             }
             StoredCollection result = keyspace.newCollection(CollectionType.SET);

@@ -42,12 +42,23 @@ final class ScriptCommands {
 
     private static CommandSpec<Preparation> eval(String name, String bySha1, String summary) {
         CommandSpec<LeaderCommand> spec = atLeader(bySha1);
-        return new CommandSpec<>(name, spec.arity(), SCRIPT, spec.flags(), 0, 0, 0, summary, (arguments, client) -> {
-            ScriptCalls.keyCount(arguments);
-            ScriptEngine.Program program = client.cluster().scripts().load(arguments.at(1));
-            client.settings().shared().scripts().shareIfNew(program);
-            return call(spec, arguments, program);
-        });
+        return new CommandSpec<>(
+                name,
+                spec.arity(),
+                SCRIPT,
+                spec.flags(),
+                0,
+                0,
+                0,
+                0,
+                spec.movableKeys(),
+                summary,
+                (arguments, client) -> {
+                    ScriptCalls.keyCount(arguments);
+                    ScriptEngine.Program program = client.cluster().scripts().load(arguments.at(1));
+                    client.settings().shared().scripts().shareIfNew(program);
+                    return call(spec, arguments, program);
+                });
     }
 
     private static CommandSpec<Preparation> evalSha(String name) {
