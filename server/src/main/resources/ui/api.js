@@ -99,7 +99,8 @@ async function request(path, options = {}) {
   if (response.ok || response.status === 304) {
     return response;
   }
-  throw new Problem(response.status, await problemOf(response));
+  const document = await problemOf(response);
+  throw Object.assign(new Problem(response.status, document), { response, document });
 }
 
 /** The document of an answer that is a problem, whatever its body is. */
@@ -162,8 +163,11 @@ export async function write(key, value, worker, explain) {
 /** Reads a key from a worker, with who answered and how. */
 export async function read(key, worker, consistency) {
   const started = performance.now();
-  const response = await ask(kv(key, { worker, consistency }));
-  const document = await response.json();
+  // The error for a collection describes it as a successful read would.
+  const { response, document } = await ask(kv(key, { worker, consistency })).then(
+    async (response) => ({ response, document: await response.json() }),
+    (problem) => (problem.document?.collection ? problem : Promise.reject(problem)),
+  );
   return {
     ...document,
     asked: asked(response),
@@ -176,6 +180,11 @@ export async function read(key, worker, consistency) {
     expiresAt: expiryOf(response.headers.get("Quorate-TTL")),
     millis: performance.now() - started,
   };
+}
+
+/** A page of the elements of a collection. */
+export async function elements(key, cursor, limit) {
+  return (await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ cursor, limit })}`)).json();
 }
 
 /** When what still lives so long expires by the clock here; null for what does not. */
@@ -205,6 +214,7 @@ function itemOf(item, aheadMillis) {
   return {
     key: item.key ?? { keyBase64: item.keyBase64 },
     revision: item.revision,
+    collection: item.collection,
     expiresAt: item.expiresMillis === undefined ? null : item.expiresMillis + aheadMillis,
   };
 }
@@ -224,8 +234,11 @@ function queryOf(parameters) {
   return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
 }
 
-/** The beginning of a value. */
-export function previewOf({ value, valueBase64 }) {
+/** The beginning of a value, or the type and length of a collection. */
+export function previewOf({ value, valueBase64, collection }) {
+  if (collection) {
+    return `${collection.type}, ${collection.length.toLocaleString()} ${collection.length === 1 ? "element" : "elements"}`;
+  }
   const text = value ?? `base64:${valueBase64}`;
   return text.length > PREVIEW_CHARS ? `${text.slice(0, PREVIEW_CHARS).replace(/[\ud800-\udbff]$/, "")}…` : text;
 }

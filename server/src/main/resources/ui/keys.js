@@ -98,6 +98,7 @@ function Found({ list, prefix, onOpen }) {
         <button type="button" class="key mono" tabindex=${at === 0 ? 0 : -1} onClick=${() => onOpen(item.key)}><${Text} text=${api.nameOf(item.key)} /></button>
         ${item.revision &&
         html`<p class="about">
+          ${item.collection && html`<span class="summary">${api.previewOf(item)}</span>`}
           ${item.expiresAt !== null && html`<${TimeLeft} until=${item.expiresAt} />`}
           <code class="revision">${item.revision}</code>
         </p>`}

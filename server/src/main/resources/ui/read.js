@@ -2,6 +2,7 @@
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
+import { Elements } from "./elements.js";
 import { Card, duration, Facts, Failure, Field, Results, Text, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
 
 const PROMISES = {
@@ -107,7 +108,9 @@ function Found({ answer, place, onRemove }) {
   useEffect(() => setAsking(false), [answer]);
   return html`<div class="result good">
     <p class="result-title"><code><${Text} text=${api.nameOf(key)} /></code></p>
-    <pre class="value" tabindex="0" aria-label="Value"><${Text} text=${answer.value ?? answer.valueBase64} lines=${true} /></pre>
+    ${answer.collection
+      ? html`<${Elements} name=${key} />`
+      : html`<pre class="value" tabindex="0" aria-label="Value"><${Text} text=${answer.value ?? answer.valueBase64} lines=${true} /></pre>`}
     <${Facts}
       facts=${[
         ["Served by", html`<b>${answer.servedBy}</b> <${Role} role=${answer.role} />`],
@@ -118,7 +121,7 @@ function Found({ answer, place, onRemove }) {
         ["Max staleness", answer.consistency === "bounded" && answer.staleness],
         ["Applied up to", html`<code>${answer.applied}</code>`],
         ["Partition", place && `${place.partition}, leader: ${place.primaryId ?? "none"}`],
-        ["Stored as", answer.contentType ?? (answer.valueBase64 === undefined ? null : "bytes, shown as Base64")],
+        ["Stored as", answer.collection ? api.previewOf(answer) : answer.contentType ?? (answer.valueBase64 === undefined ? null : "bytes, shown as Base64")],
         ["Latency", duration(answer.millis)],
       ].map(([name, value]) => [name, value || null])}
     />

@@ -11,6 +11,7 @@ import io.quorate.client.stream.ListingSubscription;
 import io.quorate.client.stream.PagedListing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
@@ -143,6 +144,11 @@ public final class AsyncQuorateClient {
     /** As {@link QuorateClient#page}. */
     public CompletableFuture<PageResult> page(ListOptions options) {
         return runner.callAsync(ClientCalls.page(options));
+    }
+
+    /** As {@link QuorateClient#elements}. */
+    public CompletableFuture<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit) {
+        return runner.callAsync(ClientCalls.elements(key, cursor, limit));
     }
 
     /** As {@link QuorateClient#count}. */

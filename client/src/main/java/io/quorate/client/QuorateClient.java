@@ -59,7 +59,7 @@ public final class QuorateClient implements AutoCloseable {
         return async;
     }
 
-    /** Reads the latest value of the key. */
+    /** Reads the latest value of the key. Fails with {@code bad-request} for a collection; see {@link #elements}. */
     public ReadResult get(Bytes key) {
         return get(key, Consistency.LINEARIZABLE);
     }
@@ -224,7 +224,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Reads several keys with their modification and expiry times. Each read is linearizable; together they are not a
-     * snapshot.
+     * snapshot. The value of a Redis collection is its {@link io.quorate.api.CollectionSummary}.
      *
      * @param keys 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} keys, whose values total at most 4 MiB
      * @throws IllegalArgumentException for an invalid number of keys
@@ -283,6 +283,16 @@ public final class QuorateClient implements AutoCloseable {
     /** Fetches one page of a listing. */
     public PageResult page(ListOptions options) {
         return runner.call(ClientCalls.page(options));
+    }
+
+    /**
+     * Reads one page of a Redis collection, linearizably. Repeat the call with the returned cursor until there is none.
+     *
+     * @param cursor empty for the first page
+     * @param limit the maximum number of elements, 1 to 50,000; any other limit fails with {@code bad-request}
+     */
+    public ElementsResult elements(Bytes key, Optional<String> cursor, int limit) {
+        return runner.call(ClientCalls.elements(key, cursor, limit));
     }
 
     /** Counts the keys with a prefix. An empty prefix counts all keys. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import redis.clients.jedis.Jedis;
 
 /** Tests listing and watching keys in the web console, in a real browser on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -149,6 +150,31 @@ class WebPageKeysIT {
             assertThat(read).containsText("a value");
             assertThat(read).containsText("TTL");
             assertThat(read).containsText(Pattern.compile("\\d+ min left"));
+        }
+    }
+
+    @Test
+    void aCollectionIsListedReadInPagesAndDeleted() {
+        try (Jedis redis = new Jedis("127.0.0.1", cluster.port() - 999, (int) TIMEOUT_MILLIS);
+                Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            redis.rpush(
+                    "queue/mail",
+                    IntStream.range(0, 30).mapToObj("<b>job %d"::formatted).toArray(String[]::new));
+            assertThat(list(page, "queue/")).containsText("list, 30 elements");
+            button(card(page, "Keys"), "queue/mail").click();
+            Locator read = card(page, "Read a key");
+            assertThat(read.getByRole(AriaRole.CELL)).hasCount(25);
+            assertThat(card(page, "Replicas of a key")).containsText("list, 30 elements");
+            redis.rpush("queue/mail", "late");
+            button(read, "Next").click();
+            assertThat(read).containsText("Elements 26 to 31");
+            assertThat(read).containsText("The collection has changed");
+            assertThat(read.getByRole(AriaRole.CELL).first()).hasText("<b>job 25");
+            assertThat(button(read, "Next")).isDisabled();
+            button(read, "Delete…").click();
+            button(read, "Delete").click();
+            assertThat(read).containsText("Deleted");
+            assertThat(redis.exists("queue/mail")).isFalse();
         }
     }
 

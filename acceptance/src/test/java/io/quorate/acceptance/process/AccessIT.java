@@ -257,6 +257,8 @@ class AccessIT {
             assertThat(status("reader", "GET", at + "/kv/app/1")).isEqualTo(200);
             assertThat(status("reader", "PUT", at + "/kv/app/1")).isEqualTo(403);
             assertThat(status("reader", "GET", at + "/kv/other")).isEqualTo(403);
+            assertThat(status("reader", "GET", at + "/collections/app/none")).isEqualTo(404);
+            assertThat(status("reader", "GET", at + "/collections/other")).isEqualTo(403);
             assertThat(status("reader", "GET", at + "/kv?prefix=app/")).isEqualTo(200);
             assertThat(status("reader", "GET", at + "/kv?count=true")).isEqualTo(403);
             assertThat(status("reader", "GET", at + "/keys")).isEqualTo(403);

@@ -180,6 +180,7 @@ class ContractIT {
                 new Request("GET", "/watch"),
                 new Request("DELETE", "/kv?confirm=yes"),
                 new Request("GET", "/kv/q"),
+                new Request("GET", "/collections/q"),
                 new Request("HEAD", "/kv/q"));
         InParallel.map(requests, request -> {
             await(request + " is refused")

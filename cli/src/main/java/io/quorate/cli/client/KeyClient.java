@@ -8,6 +8,7 @@ import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.CountResult;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.Listing;
 import io.quorate.client.QuorateClient;
@@ -23,6 +24,8 @@ import java.util.function.Supplier;
 
 /** Adapts {@link QuorateClient} for commands: every unsuccessful result becomes a {@link RequestFailedException}. */
 public final class KeyClient implements AutoCloseable {
+    private static final int ELEMENTS_PER_PAGE = 10_000;
+
     private final QuorateClient client;
 
     /** Takes ownership of the client. */
@@ -30,18 +33,29 @@ public final class KeyClient implements AutoCloseable {
         this.client = client;
     }
 
-    public ReadResult.Found read(Bytes key, ReadOptions options) throws RequestFailedException {
-        return found(key, client.get(key, options));
+    public ReadResult read(Bytes key, ReadOptions options) {
+        return client.get(key, options);
     }
 
     /** Returns the value that was read, or throws if the key does not exist. */
     public static ReadResult.Found found(Bytes key, ReadResult result) throws RequestFailedException {
         return switch (result) {
             case ReadResult.Found found -> found;
-            case ReadResult.Missing _ ->
-                throw RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "Key " + key + " does not exist.");
+            case ReadResult.Missing _ -> throw missing(key);
             case ReadResult.NotServed(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
         };
+    }
+
+    public ElementsResult.Page elements(Bytes key, Optional<String> cursor) throws RequestFailedException {
+        return switch (client.elements(key, cursor, ELEMENTS_PER_PAGE)) {
+            case ElementsResult.Page page -> page;
+            case ElementsResult.Missing _ -> throw missing(key);
+            case ElementsResult.NotServed(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
+        };
+    }
+
+    private static RequestFailedException missing(Bytes key) {
+        return RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "Key " + key + " does not exist.");
     }
 
     public Listing list(ListOptions options) {

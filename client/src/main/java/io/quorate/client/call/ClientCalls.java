@@ -15,6 +15,7 @@ import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.CountResult;
 import io.quorate.client.DeletePrefixResult;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.ReadOptions;
@@ -67,6 +68,15 @@ public final class ClientCalls {
     public static RoutedCall<PageResult> page(ListOptions options) {
         return new RoutedCall<>(
                 routeOf(options.prefix()), new RetryablePage(options), validatePrefix(options.prefix()));
+    }
+
+    public static RoutedCall<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit) {
+        Retryable<ElementsResult> call = new RetryableRead<>(
+                KeyRequests.elements(key, cursor, limit),
+                Kind.ELEMENTS,
+                ReadReplies::elements,
+                ElementsResult.NotServed::new);
+        return new RoutedCall<>(key, call, validateKey(key));
     }
 
     public static RoutedCall<RecordsResult> records(List<Bytes> keys) {

@@ -3,6 +3,7 @@ package io.quorate.client.call;
 import io.quorate.client.Refusal;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
+import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,6 +12,8 @@ import java.util.function.Function;
 final class RetryableRead<T> implements Retryable<T> {
     enum Kind {
         LINEARIZABLE,
+        /** A page of a collection, whose response may be as large as that of a batch. */
+        ELEMENTS,
         /** Any replica may serve the read. */
         ANY_REPLICA,
         /** The read would be just as slow on another worker, so one attempt may use all of the remaining time. */
@@ -68,6 +71,11 @@ final class RetryableRead<T> implements Retryable<T> {
     @Override
     public T rejected(Refusal why) {
         return notServed.apply(why);
+    }
+
+    @Override
+    public int maxBodyBytes(int maxResponseBytes) {
+        return kind == Kind.ELEMENTS ? Math.max(maxResponseBytes, BatchRequests.MAX_RESPONSE_BYTES) : maxResponseBytes;
     }
 
     @Override

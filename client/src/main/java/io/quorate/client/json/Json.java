@@ -1,5 +1,6 @@
 package io.quorate.client.json;
 
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,19 @@ public sealed interface Json {
 
     default Map<String, Json> members(String name) {
         return member(name).orElse(null) instanceof Members object ? object.members() : Map.of();
+    }
+
+    /** Converts objects to maps, arrays to lists, and strings and numbers to strings. Other values stay as they are. */
+    default Object plain() {
+        if (this instanceof Members object) {
+            Map<String, Object> members = new HashMap<>();
+            object.members().forEach((name, value) -> members.put(name, value.plain()));
+            return members;
+        }
+        if (this instanceof Elements array) {
+            return array.elements().stream().map(Json::plain).toList();
+        }
+        return this instanceof Text string ? string.text() : this instanceof Numeral number ? number.digits() : this;
     }
 
     /** Returns the text as a JSON string literal. */

@@ -60,6 +60,10 @@ public final class KeyRequests {
                 + options.values() + cursor(options.from()));
     }
 
+    public static WireRequest elements(Bytes key, Optional<String> cursor, int limit) {
+        return WireRequest.get("/collections/" + UriEncoding.encode(key) + "?limit=" + limit + cursor(cursor));
+    }
+
     public static WireRequest deletePrefix(Bytes prefix, Optional<String> cursor) {
         String target = "/kv?confirm=yes&limit=" + ListOptions.PAGE_SIZE + "&prefix=" + UriEncoding.encode(prefix);
         return new WireRequest("DELETE", target + cursor(cursor), Map.of(), Optional.empty());

@@ -1,6 +1,7 @@
 package io.quorate.client.protocol;
 
 import io.quorate.api.Consistency;
+import io.quorate.api.ElementJson;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
@@ -10,6 +11,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.client.CountResult;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.ReadResult;
@@ -153,7 +155,31 @@ public final class ReadReplies {
         }
     }
 
-    /** Parses a batch of reads, all of which must have succeeded. */
+    /** Parses a page of a collection. */
+    public static Optional<ElementsResult> elements(WireReply.Response response) {
+        if (response.status() != OK) {
+            return ProblemBody.of(response).refusal().is(Problem.KEY_NOT_FOUND)
+                    ? Optional.of(new ElementsResult.Missing())
+                    : Optional.empty();
+        }
+        Json body = response.json();
+        RequiredMembers members = new RequiredMembers(body);
+        try {
+            return Optional.of(new ElementsResult.Page(
+                    members.summary(),
+                    members.revision(),
+                    body.number("expiresMillis"),
+                    body.member("elements")
+                            .map(Json::plain)
+                            .flatMap(ElementJson::read)
+                            .orElseThrow(MissingException::new),
+                    body.member("cursor").isPresent() ? Optional.of(members.text("cursor")) : Optional.empty()));
+        } catch (MissingException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Parses a batch of reads, all of which must have returned a record. The error for a collection includes one. */
     public static Optional<RecordsResult> records(WireReply.Response response, int keys) {
         List<Optional<Record>> records = new ArrayList<>();
         try {

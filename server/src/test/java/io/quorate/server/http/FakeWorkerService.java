@@ -21,6 +21,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.wire.ItemResultsV1;
@@ -180,7 +181,7 @@ final class FakeWorkerService implements WorkerService {
 
     @Override
     public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
-        throw new AssertionError("not used by the HTTP server");
+        callback.accept(new RunOutcome.Done(List.of(Reply.NULL), 0, 0, false));
     }
 
     @Override

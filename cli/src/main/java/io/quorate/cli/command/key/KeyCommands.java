@@ -1,6 +1,7 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.AdminClient;
@@ -9,7 +10,9 @@ import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Terminal;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.ReadResult;
+import io.quorate.client.Refusal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +30,7 @@ public final class KeyCommands {
     private KeyCommands() {}
 
     /** {@code quorate get}. */
-    @Command(name = "get", description = "Reads a key and prints its value.")
+    @Command(name = "get", description = "Reads a key and prints its value, or the elements of a Redis collection.")
     public static final class Get extends SingleKeyCommand {
         @Mixin
         private ReadFlags flags = new ReadFlags();
@@ -40,7 +43,24 @@ public final class KeyCommands {
 
         @Override
         void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
-            ReadResult.Found found = client.read(keyBytes(), flags.options());
+            ReadResult result = client.read(keyBytes(), flags.options());
+            if (file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST)) {
+                CollectionPrinter.print(client, keyBytes(), firstPage(client, why), out);
+            } else {
+                print(KeyClient.found(keyBytes(), result), out);
+            }
+        }
+
+        /** A read of a collection is a bad request. If the key turns out not to hold one, that error stands. */
+        private ElementsResult.Page firstPage(KeyClient client, Refusal ofRead) throws RequestFailedException {
+            try {
+                return client.elements(keyBytes(), Optional.empty());
+            } catch (RequestFailedException failure) {
+                throw failure.exitCode() == ExitCode.USAGE ? RequestFailedException.notApplied(ofRead) : failure;
+            }
+        }
+
+        private void print(ReadResult.Found found, Output out) throws CommandFailedException {
             Bytes bytes = found.value().bytes();
             if (file == null && (out.isJson() || bytes.asUtf8().isPresent())) {
                 out.print(bytes.asUtf8().orElse(""), json(found));

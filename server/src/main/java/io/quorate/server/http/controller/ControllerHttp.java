@@ -155,6 +155,7 @@ public final class ControllerHttp {
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
                 put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
                 delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
+                getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::elements)),
                 getWithoutHead("/ui/api/watch", AUTHENTICATED, this::watch));
     }
 

@@ -12,6 +12,7 @@ import io.quorate.server.http.exchange.Query;
 import io.quorate.server.http.exchange.RequestKeys;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.exchange.UriCoding;
+import io.quorate.server.http.kv.CollectionReads;
 import io.quorate.server.http.kv.KvCollection;
 import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.Representations;
@@ -26,8 +27,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Handles {@code /ui/api/kv} and {@code /ui/api/watch} by forwarding the web UI's requests to the selected worker, or to
- * any worker that is up. Requests go only to registered workers.
+ * Handles {@code /ui/api/kv}, {@code /ui/api/collections} and {@code /ui/api/watch} by forwarding the web UI's requests
+ * to the selected worker, or to any worker that is up. Requests go only to registered workers.
  */
 final class UiKvHandler {
     private static final String KV_PREFIX = "/ui/api/kv/";
@@ -57,6 +58,13 @@ final class UiKvHandler {
 
     void get(Exchange exchange) {
         forward(exchange, List.of("worker", "consistency"), Bytes.EMPTY);
+    }
+
+    void elements(Exchange exchange) {
+        String path = exchange.path().substring("/ui/api".length());
+        RequestKeys.of(path, CollectionReads.PREFIX);
+        exchange.query(CollectionReads.PARAMETERS);
+        send(exchange, exchange.withQuery(path), Bytes.EMPTY, candidates(service, Optional.empty()));
     }
 
     void delete(Exchange exchange) {

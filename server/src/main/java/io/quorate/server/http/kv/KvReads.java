@@ -158,7 +158,7 @@ final class KvReads {
     }
 
     /** At least {@code 1ms}, because a record that is returned has not expired. */
-    private static String remainingTtl(long expiresMillis) {
+    static String remainingTtl(long expiresMillis) {
         return Math.max(1, expiresMillis - InjectedFaults.wallMillis()) + "ms";
     }
 

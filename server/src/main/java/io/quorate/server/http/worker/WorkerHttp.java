@@ -20,6 +20,7 @@ import io.quorate.server.http.exchange.RequestMeter;
 import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.kv.BatchHandler;
+import io.quorate.server.http.kv.CollectionReads;
 import io.quorate.server.http.kv.KeyPages;
 import io.quorate.server.http.kv.KvCollection;
 import io.quorate.server.http.kv.KvHandler;
@@ -42,13 +43,14 @@ import tools.jackson.core.JsonGenerator;
 /** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
 public final class WorkerHttp {
     private static final String PATHS =
-            "/kv, /kv/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position, /pull, /map, /health,"
-                    + " /livez, /readyz, /rolloutz, /metrics, /openapi.json";
+            "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position,"
+                    + " /pull, /map, /health, /livez, /readyz, /rolloutz, /metrics, /openapi.json";
 
     private final WorkerService service;
     private final AccessService access;
     private final KvHandler kv;
     private final KvCollection collection;
+    private final CollectionReads collectionReads;
     private final BatchHandler batch;
     private final SessionHandler session;
     private final WatchMetrics watchMetrics = new WatchMetrics();
@@ -77,6 +79,7 @@ public final class WorkerHttp {
         this.access = settings.access();
         this.kv = new KvHandler(service, settings);
         this.collection = new KvCollection(service, settings);
+        this.collectionReads = new CollectionReads(service, settings);
         this.batch = new BatchHandler(service, settings);
         this.session = new SessionHandler(service, settings);
         this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
@@ -105,7 +108,9 @@ public final class WorkerHttp {
     /** Paths that are not listed here require the admin permission. */
     static Permission permission(Exchange exchange) {
         String path = exchange.path();
-        if (path.startsWith(KvHandler.PREFIX) || path.startsWith(ReplicateHandler.PREFIX)) {
+        if (path.startsWith(KvHandler.PREFIX)
+                || path.startsWith(CollectionReads.PREFIX)
+                || path.startsWith(ReplicateHandler.PREFIX)) {
             return Permission.AUTHENTICATED;
         }
         return switch (path) {
@@ -121,6 +126,10 @@ public final class WorkerHttp {
         String path = exchange.path();
         if (path.startsWith(KvHandler.PREFIX)) {
             kv.handle(exchange);
+            return;
+        }
+        if (path.startsWith(CollectionReads.PREFIX)) {
+            collectionReads.handle(exchange);
             return;
         }
         if (path.startsWith(ReplicateHandler.PREFIX)) {

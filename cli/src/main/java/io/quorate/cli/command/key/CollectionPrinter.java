@@ -1,0 +1,59 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.ElementJson;
+import io.quorate.api.Problem;
+import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.Output;
+import io.quorate.client.ElementsResult.Page;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.databind.util.RawValue;
+
+/** Prints the elements of a Redis collection: a line for each element, or a JSON object for each page. */
+final class CollectionPrinter {
+    private CollectionPrinter() {}
+
+    /** Prints the first page and those after it. Fails at the end if they do not all have the same revision. */
+    static void print(KeyClient client, Bytes key, Page first, Output out) throws RequestFailedException {
+        Page page = first;
+        print(key, page, out);
+        while (page.cursor().isPresent() && !out.isClosed()) {
+            page = client.elements(key, page.cursor());
+            print(key, page, out);
+        }
+        if (!page.revision().equals(first.revision())) {
+            throw RequestFailedException.notApplied(
+                    Problem.CONDITION_FAILED,
+                    "The collection changed while it was being read, so elements may be missing or repeated.");
+        }
+    }
+
+    private static void print(Bytes key, Page page, Output out) {
+        if (out.isJson()) {
+            Map<String, Object> json = new LinkedHashMap<>();
+            KeyText.putBytes(json, "key", key);
+            json.put("type", page.summary().type());
+            json.put("length", page.summary().length());
+            json.put("revision", page.revision().toString());
+            page.expiresMillis().ifPresent(millis -> json.put("expiresMillis", millis));
+            json.put("elements", new RawValue(ElementJson.write(page.elements())));
+            out.print("", json);
+        } else {
+            page.elements().forEach(element -> out.line(line(element)));
+        }
+    }
+
+    /** The state and the consumer groups of a stream have named parts, which sets them apart from its entries. */
+    private static String line(Element element) {
+        Element.Kind kind = element.kind();
+        return kind.type().equals(Element.Kind.ENTRY.type()) && kind != Element.Kind.ENTRY
+                ? kind.names().stream()
+                        .map(name -> name + "=" + KeyText.onOneLine(element.part(name)))
+                        .collect(Collectors.joining("\t"))
+                : element.parts().stream().map(KeyText::onOneLine).collect(Collectors.joining("\t"));
+    }
+}

@@ -1,0 +1,68 @@
+/** The elements of a Redis collection, one page at a time. */
+
+import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
+import { elements, previewOf } from "./api.js";
+import { Failure, Text, useRequest } from "./parts.js";
+
+const PAGE_SIZE = 25;
+
+/** The most fields of a stream entry that are shown. */
+const MAX_FIELDS = 20;
+
+/** @typedef {Record<string, any>} Element */
+/** @typedef {{ cursor?: string, before: number, revision?: string }} Position */
+
+/** @param {{ name: string | { keyBase64: string } }} properties */
+export function Elements({ name }) {
+  const [trail, setTrail] = useState(/** @type {Position[]} */ ([{ before: 0 }]));
+  const [{ value: page, problem }, run] = useRequest();
+  const { cursor, before, revision } = trail[trail.length - 1];
+  useEffect(() => void run(() => elements(name, cursor, PAGE_SIZE)), [trail]);
+  const count = page?.elements.length ?? 0;
+  const next = () => setTrail([...trail, { cursor: page.cursor, before: before + count, revision: page.revision }]);
+  const hasPages = trail.length > 1 || page?.cursor;
+  return html`<div class="elements">
+    ${problem && html`<${Failure} problem=${problem} />`}
+    ${count > 0 && html`<${Table} rows=${page.elements} />`}
+    ${page && revision && page.revision !== revision &&
+    html`<p class="hint">The collection has changed since the previous page, so elements may be skipped or repeated.</p>`}
+    ${hasPages &&
+    html`<nav class="pages" aria-label="Pages of elements">
+      <button type="button" disabled=${trail.length === 1} onClick=${() => setTrail(trail.slice(0, -1))}>Previous</button>
+      <p class="hint">${count > 0 && `Elements ${(before + 1).toLocaleString()} to ${(before + count).toLocaleString()}`}</p>
+      <button type="button" disabled=${!page?.cursor} onClick=${next}>Next</button>
+    </nav>`}
+  </div>`;
+}
+
+/**
+ * A stream has several kinds of elements, so a row of headings precedes each change of kind.
+ *
+ * @param {{ rows: Element[] }} properties
+ */
+function Table({ rows }) {
+  const headings = rows.map((row) => Object.keys(row).map((name) => name.replace(/Base64$/, "")));
+  return html`<div class="value" tabindex="0" role="group" aria-label="Elements">
+    <table>
+      ${rows.map((row, at) => [
+        String(headings[at]) !== String(headings[at - 1]) &&
+          html`<tr>${headings[at].map((name) => html`<th scope="col">${name}</th>`)}</tr>`,
+        html`<tr>${headings[at].map((name) => html`<td class="mono"><${Text} text=${textOf(row, name)} lines=${name === "fields"} /></td>`)}</tr>`,
+      ])}
+    </table>
+  </div>`;
+}
+
+/**
+ * @param {Element} element
+ * @param {string} name
+ * @returns {string} the beginning of one part of the element
+ */
+function textOf(element, name) {
+  const part = element[name];
+  if (!Array.isArray(part)) {
+    return previewOf({ value: part?.toString(), valueBase64: element[`${name}Base64`], collection: undefined });
+  }
+  const shown = part.slice(0, MAX_FIELDS).map((pair) => `${textOf(pair, "field")}: ${textOf(pair, "value")}`);
+  return shown.join("\n") + (part.length > MAX_FIELDS ? "\n…" : "");
+}
