@@ -1,5 +1,6 @@
 package io.quorate.server.backup;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -54,7 +55,7 @@ class ReplayCollectionsTest {
         final int number;
         final TreeMap<Bytes, Record> keys = new TreeMap<>();
         final TreeMap<Bytes, Record> pages = new TreeMap<>();
-        final PageSource source = (_, key) -> pages.get(key).value().bytes();
+        final PageSource source = (_, key) -> requireNonNull(pages.get(key)).value().bytes();
         final List<Entry> log = new ArrayList<>();
         final List<List<KeyRecord>> states = new ArrayList<>();
 
@@ -102,7 +103,7 @@ class ReplayCollectionsTest {
         }
 
         void delete(String name) {
-            Bytes id = StoredCollection.idOf(keys.get(key(name)).value());
+            Bytes id = StoredCollection.idOf(requireNonNull(keys.get(key(name))).value());
             commit(List.of(new Change.Delete(key(name)), new Change.DeletePage(id)));
         }
 
@@ -125,7 +126,7 @@ class ReplayCollectionsTest {
         }
 
         List<Item> elements(Bytes key) {
-            return all(StoredCollection.open(keys.get(key).value(), source));
+            return all(StoredCollection.open(requireNonNull(keys.get(key)).value(), source));
         }
     }
 
