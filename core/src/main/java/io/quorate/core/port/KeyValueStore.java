@@ -39,8 +39,12 @@ public interface KeyValueStore extends AutoCloseable {
     /** The record under the key in the current generation, expired or not. */
     Optional<Record> read(int partition, Space space, Bytes key);
 
-    /** Whether the current generation has any record of {@link Space#PAGES}. */
-    boolean hasPages(int partition);
+    /** Returns up to {@code limit} records of {@link Space#PAGES} from {@code from} on; see {@link #recordsFrom}. */
+    List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit);
+
+    default boolean hasPages(int partition) {
+        return !pagesFrom(partition, Bytes.EMPTY, 1).isEmpty();
+    }
 
     /**
      * Returns the current generation's records of {@link Space#KEYS} from {@code from} on, ascending, including expired

@@ -33,6 +33,10 @@ public final class Scrubber {
     private final Clock clock;
     private final ScheduledExecutorService executor;
     private final Deque<Integer> remaining = new ArrayDeque<>();
+
+    /** Whether the keys of the first remaining partition need no more reading. */
+    private boolean isAtPages;
+
     private Bytes from = Bytes.EMPTY;
     private final AtomicLong bytes = new AtomicLong();
     private volatile long completedMillis;
@@ -85,12 +89,18 @@ public final class Scrubber {
     private long read(int partition) {
         List<KeyedRecord> records = List.of();
         try {
-            records = store.recordsFrom(partition, from, BATCH_RECORDS);
+            records = isAtPages
+                    ? store.pagesFrom(partition, from, BATCH_RECORDS)
+                    : store.recordsFrom(partition, from, BATCH_RECORDS);
         } catch (DamagedException damage) {
             onDamaged.accept(damage);
+            isAtPages = true;
         }
         if (records.isEmpty()) {
-            remaining.removeFirst();
+            if (isAtPages) {
+                remaining.removeFirst();
+            }
+            isAtPages = !isAtPages;
             from = Bytes.EMPTY;
             return 0;
         }

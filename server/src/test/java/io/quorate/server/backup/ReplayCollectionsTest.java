@@ -55,7 +55,8 @@ class ReplayCollectionsTest {
         final int number;
         final TreeMap<Bytes, Record> keys = new TreeMap<>();
         final TreeMap<Bytes, Record> pages = new TreeMap<>();
-        final PageSource source = (_, key) -> requireNonNull(pages.get(key)).value().bytes();
+        final PageSource source =
+                (_, key) -> requireNonNull(pages.get(key)).value().bytes();
         final List<Entry> log = new ArrayList<>();
         final List<List<KeyRecord>> states = new ArrayList<>();
 

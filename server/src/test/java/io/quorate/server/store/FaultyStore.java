@@ -76,8 +76,8 @@ final class FaultyStore implements KeyValueStore {
     }
 
     @Override
-    public boolean hasPages(int partition) {
-        return store.hasPages(partition);
+    public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
+        return store.pagesFrom(partition, from, limit);
     }
 
     @Override

@@ -35,7 +35,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link KeyValueStore}. */
-public abstract class KeyValueStoreContract extends SnapshotContract {
+public abstract class KeyValueStoreContract extends PageContract {
     /** Golden digests of an empty partition and of the one in {@link #digestIsTheSameInEveryStoreAndRelease}. */
     private static final long EMPTY_DIGEST = 0xe3b0c44298fc1c14L;
 

@@ -97,14 +97,18 @@ final class MemoryStore implements KeyValueStore {
     }
 
     @Override
-    public synchronized boolean hasPages(int partition) {
-        return records(partition).keySet().stream().anyMatch(at -> at.space() == Space.PAGES);
+    public synchronized List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
+        return recordsFrom(partition, Space.PAGES, from, limit);
     }
 
     @Override
     public synchronized List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
-        return records(partition).tailMap(new SpaceKey(Space.KEYS, from), true).entrySet().stream()
-                .filter(each -> each.getKey().space() == Space.KEYS)
+        return recordsFrom(partition, Space.KEYS, from, limit);
+    }
+
+    private List<KeyedRecord> recordsFrom(int partition, Space space, Bytes from, int limit) {
+        return records(partition).tailMap(new SpaceKey(space, from), true).entrySet().stream()
+                .filter(each -> each.getKey().space() == space)
                 .map(each -> new KeyedRecord(each.getKey().key(), each.getValue()))
                 .limit(limit)
                 .toList();

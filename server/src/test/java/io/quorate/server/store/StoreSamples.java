@@ -7,6 +7,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -83,6 +85,27 @@ public final class StoreSamples {
 
     static StoredChange forget(String id) {
         return new StoredChange(Space.IDEMPOTENCY, key(id), Optional.empty());
+    }
+
+    public static Bytes pagesId(String databasePrefix, int serial) {
+        return PageKeys.id(key(databasePrefix), new Revision(1, 1), serial);
+    }
+
+    /** Returns the pages of a collection in key order, with content that does not compress. */
+    public static List<StoredChange> pages(Bytes id, int count) {
+        Random random = new Random(count);
+        List<StoredChange> pages = new ArrayList<>();
+        for (int number = 0; number < count; number++) {
+            byte[] content = new byte[100];
+            random.nextBytes(content);
+            Record page = new Record(Value.raw(Bytes.wrap(content), ""), new Revision(1, 1), 0, Record.NEVER, "");
+            pages.add(new StoredChange(Space.PAGES, PageKeys.page(id, number), Optional.of(page)));
+        }
+        return pages;
+    }
+
+    public static StoredChange deletePage(Bytes pageOrId) {
+        return new StoredChange(Space.PAGES, pageOrId, Optional.empty());
     }
 
     /** Reads all client keys of the partition with point reads. */

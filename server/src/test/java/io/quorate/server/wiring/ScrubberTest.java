@@ -11,7 +11,11 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
+import io.quorate.server.store.StoreSamples;
 import io.quorate.server.store.json.JsonStore;
+import io.quorate.server.store.rocksdb.RocksMemory;
+import io.quorate.server.store.rocksdb.RocksSettings;
+import io.quorate.server.store.rocksdb.RocksStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +56,24 @@ class ScrubberTest {
             assertThat(reading.completedMillis()).isEqualTo(77);
             assertThat(reading.bytes()).isGreaterThan(2 * KEYS * 100_000L);
             assertThat(pauses).isGreaterThan(reading.bytes() / Scrubber.BYTES_PER_SECOND * 1_000);
+            reading.close();
+        }
+    }
+
+    @Test
+    void aScrubReadsThePagesOfEveryPartition(@TempDir Path directory) throws Exception {
+        try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
+                RocksStore store = RocksStore.open(directory.resolve("store"), memory)) {
+            List<StoredChange> pages = StoreSamples.pages(StoreSamples.pagesId("", 1), 1_500);
+            store.write(StoreSamples.meta(0, 0, 1), pages);
+            store.write(StoreSamples.meta(1, 0, 1), pages);
+            Scrubber reading = new Scrubber("w1", store, _ -> {}, () -> new Now(0, 77));
+
+            while (reading.completedMillis() == 0) {
+                reading.step();
+            }
+
+            assertThat(reading.bytes()).isGreaterThan(2 * 1_500 * 100L);
             reading.close();
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.server.store.json;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.collection.Packing;
 import io.quorate.core.log.KeyRanges;
@@ -67,8 +68,11 @@ final class JournaledRecords {
         return records.subMap(PAGE, PageKeys.end(PAGE));
     }
 
-    boolean hasPages() {
-        return !pages().isEmpty();
+    List<KeyedRecord> pagesFrom(Bytes from, int limit) {
+        return records.subMap(journalKey(Space.PAGES, from), PageKeys.end(PAGE)).entrySet().stream()
+                .limit(limit)
+                .map(each -> new KeyedRecord(pageKey(each.getKey()), each.getValue()))
+                .toList();
     }
 
     /** Durably journals a batch; returns what {@link #apply} needs. */

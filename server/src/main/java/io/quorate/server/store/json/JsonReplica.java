@@ -183,9 +183,9 @@ final class JsonReplica {
         }
     }
 
-    boolean hasPages() {
+    List<KeyedRecord> pagesFrom(Bytes from, int limit) {
         try (var _ = acquire(lock.readLock())) {
-            return journaled.hasPages();
+            return journaled.pagesFrom(from, limit);
         }
     }
 

@@ -116,9 +116,9 @@ public final class JsonStore implements KeyValueStore {
     }
 
     @Override
-    public boolean hasPages(int partition) {
+    public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
         try (var _ = guard.enter()) {
-            return replica(partition).hasPages();
+            return replica(partition).pagesFrom(from, limit);
         }
     }
 

@@ -196,36 +196,31 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     @Override
-    public boolean hasPages(int partition) {
-        return Boolean.TRUE.equals(readCurrent(partition, keyGeneration -> {
-            int generation = DataKeys.generation(Space.PAGES, keyGeneration);
-            try (RocksCursor cursor = database.cursor(
-                    RocksFamily.DATA,
-                    DataKeys.begin(partition, generation),
-                    DataKeys.end(partition, generation),
-                    null)) {
-                return cursor.valid();
-            }
-        }));
+    public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
+        return recordsFrom(partition, Space.PAGES, from, limit);
     }
 
     @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
+        return recordsFrom(partition, Space.KEYS, from, limit);
+    }
+
+    private List<KeyedRecord> recordsFrom(int partition, Space space, Bytes from, int limit) {
         List<KeyedRecord> records =
-                readCurrent(partition, keyGeneration -> recordsFrom(partition, keyGeneration, from, limit));
+                readCurrent(partition, keyGeneration -> recordsFrom(partition, space, keyGeneration, from, limit));
         return records == null ? List.of() : records;
     }
 
-    private List<KeyedRecord> recordsFrom(int partition, int keyGeneration, Bytes first, int limit) {
+    private List<KeyedRecord> recordsFrom(int partition, Space space, int keyGeneration, Bytes first, int limit) {
         List<KeyedRecord> records = new ArrayList<>();
-        byte[] from = DataKeys.of(partition, keyGeneration, first);
-        byte[] end = DataKeys.end(partition, keyGeneration);
+        byte[] from = DataKeys.of(partition, DataKeys.generation(space, keyGeneration), first);
+        byte[] end = DataKeys.end(partition, DataKeys.generation(space, keyGeneration));
         long bytes = 0;
         try (RocksCursor cursor = database.cursor(RocksFamily.DATA, from, end, null)) {
             while (records.size() < limit && (records.isEmpty() || bytes < MAX_CHUNK_BYTES) && cursor.valid()) {
                 Bytes key = DataKeys.recordKey(cursor.key());
                 byte[] value = cursor.value();
-                records.add(new KeyedRecord(key, database.decoded(partition, new SpaceKey(Space.KEYS, key), value)));
+                records.add(new KeyedRecord(key, database.decoded(partition, new SpaceKey(space, key), value)));
                 bytes += key.length() + value.length;
                 cursor.next();
             }

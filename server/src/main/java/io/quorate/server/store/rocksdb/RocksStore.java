@@ -252,8 +252,8 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
-    public boolean hasPages(int partition) {
-        return readFrom(partition, store -> store.hasPages(partition));
+    public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
+        return readFrom(partition, store -> store.pagesFrom(partition, from, limit));
     }
 
     @Override

@@ -85,6 +85,19 @@ class DatabaseStoreTest {
         assertThat(content(store, 5)).isEqualTo(Map.of(key("new"), record(5, "stays")));
     }
 
+    @Test
+    void syncReclaimsTheSpaceOfADroppedCollection() {
+        Bytes id = StoreSamples.pagesId("", 1);
+        store.write(meta(5, 0, 1), StoreSamples.pages(id, 5_000));
+        store.sync();
+        assertThat(store.property("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
+
+        store.write(meta(5, 0, 2), List.of(StoreSamples.deletePage(id)));
+        store.sync();
+
+        assertThat(store.property("rocksdb.total-sst-files-size")).isLessThan(100_000);
+    }
+
     /** Counts the keys in all record column families, owned or not, after a crash and restart. */
     private int keysOnDisk(String copy) throws Exception {
         Rocks.awaitQuiet(store);
@@ -116,8 +129,9 @@ class DatabaseStoreTest {
     void keysOfReplacedAbandonedAndIncompleteGenerationsAreRemoved() throws Exception {
         Record expiring = expiring(1, "one", 100);
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", expiring), remember("i", expiring)));
+        store.write(meta(5, 0, 3), StoreSamples.pages(StoreSamples.pagesId("", 1), 2));
         store.sync();
-        assertThat(keysOnDisk("written")).isEqualTo(5);
+        assertThat(keysOnDisk("written")).isEqualTo(7);
         install(store, meta(5, 1, 9), Map.of(key("c"), record(8, "new")));
         assertThat(keysOnDisk("installed")).isEqualTo(1);
         SnapshotSink abandoned = store.stageSnapshot(5);

@@ -16,6 +16,7 @@ import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.DurableFiles;
+import io.quorate.server.store.StoreSamples;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -168,6 +169,29 @@ class RocksDamageTest {
         assertThat(store.maintain()).isFalse();
         assertThat(DurableFiles.list(Objects.requireNonNull(directory.getParent())))
                 .containsExactly(directory);
+    }
+
+    @Test
+    void afterACorruptPageTheOtherReplicasMigrateWithTheirPages() throws Exception {
+        store.write(meta(0, 0, 2), StoreSamples.pages(StoreSamples.pagesId("", 1), 50));
+        store.write(meta(5, 0, 2), StoreSamples.pages(StoreSamples.pagesId("", 1), 5_000));
+        store.sync();
+        long digest = store.digest(0);
+        flipABit();
+        assertThat(damaged()).as("the keys are intact").isEmpty();
+
+        assertThatExceptionOfType(DamagedException.class)
+                .isThrownBy(() -> store.pagesFrom(5, Bytes.EMPTY, 5_000))
+                .matches(damage -> damage.partition() == 5);
+        install(store, meta(5, 1, 20), written.getOrDefault(5, new TreeMap<>()));
+        for (int step = 0; step <= PARTITIONS; step++) {
+            store.maintain();
+        }
+
+        assertThat(DurableFiles.list(Objects.requireNonNull(directory.getParent())))
+                .containsExactly(directory);
+        assertThat(store.digest(0)).isEqualTo(digest);
+        assertThat(store.hasPages(5)).isFalse();
     }
 
     @Test
