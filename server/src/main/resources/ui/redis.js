@@ -8,7 +8,7 @@ import { Card } from "./parts.js";
 const POLL_MILLIS = 5_000;
 
 /** @typedef {{ id: string, address: string }} Worker */
-/** @typedef {{ port?: number, connections?: number, subscriptions?: number, cachedScripts?: number }} Stats */
+/** @typedef {{ port?: number, connections?: number, blockedClients?: number, subscriptions?: number, cachedScripts?: number }} Stats */
 
 /** @param {{ workers: Worker[] }} properties */
 export function Redis({ workers }) {
@@ -26,6 +26,7 @@ export function Redis({ workers }) {
         <thead>
           <tr>
             <th scope="col">Worker</th><th scope="col">URL</th><th scope="col" class="numbers">Connections</th>
+            <th scope="col" class="numbers">Blocked clients</th>
             <th scope="col" class="numbers">Subscriptions</th><th scope="col" class="numbers">Cached scripts</th>
           </tr>
         </thead>
@@ -44,7 +45,7 @@ async function load() {
 }
 
 /** @param {{ worker: Worker, stats: Stats }} properties */
-function Row({ worker, stats: { port, connections, subscriptions, cachedScripts } }) {
+function Row({ worker, stats: { port, connections, blockedClients, subscriptions, cachedScripts } }) {
   return html`<tr>
     <th scope="row">${worker.id}</th>
     <td class="nowrap">
@@ -52,7 +53,7 @@ function Row({ worker, stats: { port, connections, subscriptions, cachedScripts 
         ? html`<code class="url">${urlOf(worker, port)}</code>`
         : html`<span class="muted">${port === 0 ? "Redis port is off" : "not reported"}</span>`}
     </td>
-    ${[connections, subscriptions, cachedScripts].map((count) => html`<td class="numbers">${count?.toLocaleString() ?? "–"}</td>`)}
+    ${[connections, blockedClients, subscriptions, cachedScripts].map((count) => html`<td class="numbers">${count?.toLocaleString() ?? "–"}</td>`)}
   </tr>`;
 }
 

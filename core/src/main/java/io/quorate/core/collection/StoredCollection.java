@@ -81,17 +81,22 @@ public final class StoredCollection {
         return CollectionType.of(stored).isEmpty() ? Bytes.EMPTY : Packing.readString(afterVersion(stored));
     }
 
+    /** Returns the length of a collection from the value of its key. */
+    public static long lengthOf(Value stored) {
+        ByteBuffer from = afterVersion(stored);
+        Packing.readString(from);
+        Packing.readVarint(from);
+        return Packing.readVarint(from);
+    }
+
     /** Returns a stored record as clients see it: the value of a collection is replaced by its type and length. */
     public static Record summarize(Record stored) {
         Optional<CollectionType> type = CollectionType.of(stored.value());
         if (type.isEmpty()) {
             return stored;
         }
-        ByteBuffer from = afterVersion(stored.value());
-        Packing.readString(from);
-        Packing.readVarint(from);
         return new Record(
-                new CollectionSummary(type.get().label(), Packing.readVarint(from)).toValue(),
+                new CollectionSummary(type.get().label(), lengthOf(stored.value())).toValue(),
                 stored.revision(),
                 stored.modifiedMillis(),
                 stored.expiresMillis(),

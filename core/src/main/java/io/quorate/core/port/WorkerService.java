@@ -40,6 +40,18 @@ public interface WorkerService {
     /** Runs Redis commands at the partition's leader, retrying them until the timeout. Requires feature level 4. */
     void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback);
 
+    /** A blocking command that has no outcome yet. */
+    interface BlockedCommand {
+        /** See {@code WorkerCore.unblock}. */
+        void unblock(boolean isDisconnected);
+    }
+
+    /** Like {@link #run} for one blocking command, which waits until its own timeout. */
+    default BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+        run(request, timeoutMillis, callback);
+        return _ -> {};
+    }
+
     /** The cluster's feature level; empty until a controller has reported it. */
     OptionalInt featureLevel();
 

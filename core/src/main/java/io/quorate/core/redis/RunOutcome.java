@@ -13,8 +13,14 @@ public sealed interface RunOutcome {
      * @param acks the replicas known to have the changes on disk, including the leader; 0 if there are no changes
      * @param publishedIndex the last log entry in which the units published a message; 0 if there is none
      * @param isRetry as in the attempt that produced this outcome
+     * @param waitedNanos how long a blocking command has waited; set by the gateway
      */
-    record Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry) implements RunOutcome {}
+    record Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry, long waitedNanos)
+            implements RunOutcome {
+        public Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry) {
+            this(replies, acks, publishedIndex, isRetry, 0);
+        }
+    }
 
     /** No unit has changed anything. */
     record NotServed(Problem problem, String detail) implements RunOutcome {}
@@ -24,4 +30,16 @@ public sealed interface RunOutcome {
 
     /** Leader → gateway: nothing has run, because the leader needs the source of a script. */
     record ScriptMissing() implements RunOutcome {}
+
+    /**
+     * Leader → gateway: this step of a blocking command has taken nothing.
+     *
+     * @param ticket see {@link RunRequest.Wait}
+     * @param command the command for the following steps, without the {@code $} of XREAD
+     * @param isRetry as in the attempt that produced this outcome
+     */
+    record Blocked(long ticket, Arguments command, boolean isRetry) implements RunOutcome {}
+
+    /** Leader → gateway, at any time: a blocking command should be attempted again. */
+    record Woken() implements RunOutcome {}
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param scripts the scripts that the units call
  * @param after the log entry with the connection's previous message, if it has published one
  * @param attempt set by the gateway if the request {@code writes}
+ * @param waiting set by the gateway if the only unit is a blocking command
  */
 public record RunRequest(
         int partition,
@@ -25,9 +26,46 @@ public record RunRequest(
         List<Unit> units,
         List<Script> scripts,
         Optional<Publication.Predecessor> after,
-        Optional<Attempt> attempt) {
+        Optional<Attempt> attempt,
+        Optional<Wait> waiting) {
 
     public static final int MAX_UNITS = 1_024;
+
+    /** Creates a request that is no step of a blocking command. */
+    public RunRequest(
+            int partition,
+            int partitions,
+            int database,
+            int maxValueBytes,
+            boolean writes,
+            List<Unit> units,
+            List<Script> scripts,
+            Optional<Publication.Predecessor> after,
+            Optional<Attempt> attempt) {
+        this(partition, partitions, database, maxValueBytes, writes, units, scripts, after, attempt, Optional.empty());
+    }
+
+    /**
+     * One step of a blocking command.
+     *
+     * @param requestId identifies the command at its gateway, and is the request ID of a {@link RunOutcome.Woken}
+     * @param ticket its place among the waiters, lowest first; 0 until a leader has assigned one
+     */
+    public record Wait(Step step, long requestId, long ticket) {
+
+        /** How often a gateway renews a waiter. */
+        public static final long RENEWAL_MILLIS = 5_000;
+
+        /** Their order is part of the message format. */
+        public enum Step {
+            /** Runs the command, and queues the waiter if there is nothing to take. */
+            ATTEMPT,
+            /** Queues the waiter, unless it is queued. */
+            RENEW,
+            /** Removes the waiter. */
+            LEAVE
+        }
+    }
 
     /**
      * A script that a request calls.
@@ -59,7 +97,43 @@ public record RunRequest(
                 : scripts.stream()
                         .map(script -> new Script(script.sha1(), Optional.empty()))
                         .toList();
-        return new RunRequest(partition, partitions, database, maxValueBytes, writes, units, sent, after, current);
+        return new RunRequest(
+                partition, partitions, database, maxValueBytes, writes, units, sent, after, current, waiting);
+    }
+
+    /** Returns the request for a step of its blocking command. */
+    public RunRequest as(Wait wait) {
+        boolean mayWrite = writes && wait.step() == Wait.Step.ATTEMPT;
+        return new RunRequest(
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                mayWrite,
+                units,
+                scripts,
+                after,
+                attempt,
+                Optional.of(wait));
+    }
+
+    public RunRequest with(Unit only) {
+        return new RunRequest(
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                writes,
+                List.of(only),
+                scripts,
+                after,
+                attempt,
+                waiting);
+    }
+
+    /** The first command. */
+    public Arguments command() {
+        return units.getFirst().commands().getFirst();
     }
 
     public boolean isRetry() {

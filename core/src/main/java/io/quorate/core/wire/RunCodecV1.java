@@ -24,13 +24,15 @@ import java.util.Optional;
  * by hand.
  *
  * <pre>
- * request = partitions database maxValueBytes writes:flag count unit... count script... after? attempt?
+ * request = partitions database maxValueBytes writes:flag count unit... count script... after? attempt? wait?
  * unit    = isTransaction:flag (command | count command... count (key revision)...)
  * command = count bytes...
  * script  = sha1:bytes source:bytes?
  * after   = partition index
  * attempt = gateway:fixed64 slot sequence isRetry:flag
+ * wait    = step:u8 requestId ticket
  * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
+ *         | BLOCKED ticket command isRetry:flag | WOKEN
  * slot    = version:u8 sequence isLast:flag hasPublished:flag count reply...
  * events  = version:u8 flags:text changeVersion
  * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
@@ -46,6 +48,9 @@ public final class RunCodecV1 {
     private static final int NOT_SERVED = 2;
     private static final int UNKNOWN = 3;
     private static final int SCRIPT_MISSING = 4;
+    private static final int BLOCKED = 5;
+    private static final int WOKEN = 6;
+    private static final List<RunRequest.Wait.Step> STEPS = List.of(RunRequest.Wait.Step.values());
     private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
 
     private RunCodecV1() {}
@@ -68,6 +73,12 @@ public final class RunCodecV1 {
             writer.nonNegative(attempt.slot());
             writer.nonNegative(attempt.sequence());
             writer.flag(attempt.isRetry());
+        });
+        writer.flag(request.waiting().isPresent());
+        request.waiting().ifPresent(wait -> {
+            writer.u8(STEPS.indexOf(wait.step()));
+            writer.nonNegative(wait.requestId());
+            writer.nonNegative(wait.ticket());
         });
     }
 
@@ -97,7 +108,16 @@ public final class RunCodecV1 {
                 reader.flag()
                         ? Optional.of(new RunRequest.Attempt(
                                 reader.fixed64(), reader.nonNegativeInt(), reader.nonNegative(), reader.flag()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                reader.flag() ? Optional.of(readWait(reader, units)) : Optional.empty());
+    }
+
+    private static RunRequest.Wait readWait(ByteReader reader, List<Unit> units) {
+        int step = reader.u8();
+        if (step >= STEPS.size() || units.size() > 1 || units.getFirst().isTransaction()) {
+            throw reader.malformed("invalid blocking command");
+        }
+        return new RunRequest.Wait(STEPS.get(step), reader.nonNegative(), reader.nonNegative());
     }
 
     private static void writeUnit(ByteWriter writer, Unit unit) {
@@ -178,6 +198,13 @@ public final class RunCodecV1 {
             }
             case RunOutcome.Unknown _ -> writer.u8(UNKNOWN);
             case RunOutcome.ScriptMissing _ -> writer.u8(SCRIPT_MISSING);
+            case RunOutcome.Blocked blocked -> {
+                writer.u8(BLOCKED);
+                writer.nonNegative(blocked.ticket());
+                writeCommand(writer, blocked.command());
+                writer.flag(blocked.isRetry());
+            }
+            case RunOutcome.Woken _ -> writer.u8(WOKEN);
         }
     }
 
@@ -191,6 +218,8 @@ public final class RunCodecV1 {
                 new RunOutcome.NotServed(OutcomeCodecV1.readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
             case UNKNOWN -> new RunOutcome.Unknown();
             case SCRIPT_MISSING -> new RunOutcome.ScriptMissing();
+            case BLOCKED -> new RunOutcome.Blocked(reader.nonNegative(), readCommand(reader), reader.flag());
+            case WOKEN -> new RunOutcome.Woken();
             default -> throw reader.unknown("Redis outcome kind", kind);
         };
     }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,7 @@ final class Gateway {
     private final TreeSet<String> linked = new TreeSet<>();
     private final Freshness freshness;
     private final RetrySlots slots;
+    private final BlockedClients blocked;
 
     /** When to look for Redis requests whose replies are overdue. */
     private long nextResendNanos = Long.MAX_VALUE;
@@ -89,6 +91,18 @@ final class Gateway {
         this.freshness = new Freshness(context);
         this.slots = new RetrySlots(context.self, context.incarnation);
         this.inFlight = new InFlightLimiter(context.settings.requestBytes());
+        this.blocked = new BlockedClients(context, this);
+    }
+
+    BlockedClients blocked() {
+        return blocked;
+    }
+
+    /** The partition's term in the map; 0 if it has none. */
+    long term(int partition) {
+        return partition < routes.size()
+                ? routes.get(partition).map(PartitionRoute::term).orElse(0L)
+                : 0;
     }
 
     Freshness freshness() {
@@ -123,6 +137,7 @@ final class Gateway {
             }
         }
         retry();
+        blocked.mapChanged();
     }
 
     private void leaderChanged(GatewayRequest request, Location.Forwarded forwarded) {
@@ -205,41 +220,70 @@ final class Gateway {
     }
 
     void submit(long requestId, String user, ClientRequest clientRequest, long deadlineNanos) {
-        admit(requestId, clientRequest, deadlineNanos).ifPresent(request -> {
+        submit(new GatewayRequest(requestId, clientRequest, context.nanos(), deadlineNanos), user);
+    }
+
+    /** Submits a step of a blocking command. The callback may run before this returns. */
+    void submit(long requestId, String user, RunRequest run, long deadlineNanos, Consumer<RunOutcome> callback) {
+        var request = new GatewayRequest(requestId, new ClientRequest.Run(run), context.nanos(), deadlineNanos);
+        request.callback = callback;
+        submit(request, user);
+    }
+
+    /** Whether a request may change something even if it is abandoned now. */
+    boolean mayTakeEffect(long requestId) {
+        GatewayRequest request = requests.get(requestId);
+        return request != null
+                && request.isWrite()
+                && (request.mayBeInLog || !(request.location instanceof Location.Waiting));
+    }
+
+    /** Ends a request, if it is in flight, without a response. */
+    void abandon(long requestId) {
+        Optional.ofNullable(requests.get(requestId)).ifPresent(this::remove);
+    }
+
+    private void submit(GatewayRequest request, String user) {
+        if (admit(request)) {
             request.user = user;
-            if (clientRequest instanceof ClientRequest.Run(RunRequest run) && run.writes()) {
+            if (request.request instanceof ClientRequest.Run(RunRequest run) && run.writes()) {
                 request.slot = Optional.of(slots.acquire(run.partition()));
             }
             dispatch(request);
-        });
+        }
     }
 
     /** Sends the read to a replica in this region. It goes to the leader unless a usable reply arrives in time. */
     void submitToNeighbour(long requestId, ReadRequest read, long deadlineNanos, String neighbour) {
-        admit(requestId, new ClientRequest.Read(read), deadlineNanos).ifPresent(request -> {
+        var request = new GatewayRequest(requestId, new ClientRequest.Read(read), context.nanos(), deadlineNanos);
+        if (admit(request)) {
             var local = new ClientRequest.Read(ReadRequest.local(read.key()));
             int partition = partitionOf(request).orElseThrow();
             request.sentToNeighbour = true;
             park(request, context.nanos() + RegionalReads.TIMEOUT_NANOS);
-            context.emit(new Effect.SendForward(neighbour, new ForwardedRequest(requestId, partition, 0, 0, local)));
-        });
+            context.emit(
+                    new Effect.SendForward(neighbour, "", new ForwardedRequest(requestId, partition, 0, 0, local)));
+        }
     }
 
-    private Optional<GatewayRequest> admit(long requestId, ClientRequest clientRequest, long deadlineNanos) {
+    private boolean admit(GatewayRequest request) {
         context.countRequest();
-        GatewayRequest request = new GatewayRequest(requestId, clientRequest, context.nanos(), deadlineNanos);
         Optional<String> rejection = inFlight.acquire(request);
         if (rejection.isPresent()) {
-            context.emit(new Effect.Respond(requestId, clientRequest.rejected(Problem.OVERLOADED, rejection.get())));
-            return Optional.empty();
+            respond(request, request.request.rejected(Problem.OVERLOADED, rejection.get()));
+            return false;
         }
-        requests.put(requestId, request);
+        requests.put(request.requestId, request);
         request.deadline = deadlines.add(request);
-        context.wakeBy(deadlineNanos);
-        return Optional.of(request);
+        context.wakeBy(request.deadlineNanos);
+        return true;
     }
 
     private void dispatch(GatewayRequest request) {
+        if (request.callback != null && !requests.containsKey(request.requestId)) {
+            // It was abandoned while the requests before it were retried.
+            return;
+        }
         Optional<PartitionRoute> route = route(request);
         if (route.isEmpty() && tooFewWorkers() && !request.mayBeInLog) {
             reject(request, Problem.NOT_READY, tooFewWorkersDetail());
@@ -296,7 +340,7 @@ final class Gateway {
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
         long margin = Math.min(50, remaining / 8);
         context.emit(new Effect.SendForward(
-                worker, request.forwarded(route.partition(), remaining - margin, map.version())));
+                worker, request.user, request.forwarded(route.partition(), remaining - margin, map.version())));
     }
 
     /** Parks a request that is in no log, because it was returned or could not be sent. */
@@ -319,6 +363,9 @@ final class Gateway {
     }
 
     void handleReply(ForwardedReply reply) {
+        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Ran(RunOutcome.Woken _))) {
+            blocked.wake(requestId);
+        }
         GatewayRequest request = requests.get(reply.requestId());
         if (request == null || !(request.sentToNeighbour || request.location instanceof Location.Forwarded)) {
             return;
@@ -343,6 +390,8 @@ final class Gateway {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
             complete(request, response);
+        } else if (response instanceof ClientReply.Ran(RunOutcome.Woken _)) {
+            blocked.wake(requestId);
         }
     }
 
@@ -362,6 +411,12 @@ final class Gateway {
                     finish(request, new ClientReply.Ran(done));
                 }
             }
+            case RunOutcome.Blocked nothing -> {
+                if (context.rules.isFinalReply(nothing.isRetry(), request.mayBeInLog)) {
+                    finish(request, new ClientReply.Ran(nothing));
+                }
+            }
+            case RunOutcome.Woken _ -> {}
             case RunOutcome.NotServed(Problem problem, String _) -> {
                 if (request.mayBeInLog || problem == Problem.NO_QUORUM || problem == Problem.OVERLOADED) {
                     request.lastRejection = Optional.of(outcome);
@@ -425,6 +480,7 @@ final class Gateway {
 
     void tick() {
         long now = context.nanos();
+        blocked.tick();
         expireDeposed();
         GatewayRequest first = deadlines.first();
         while (first != null && first.deadlineNanos <= now) {
@@ -467,7 +523,15 @@ final class Gateway {
 
     private void finish(GatewayRequest request, ClientReply response) {
         remove(request);
-        context.emit(new Effect.Respond(request.requestId, response));
+        respond(request, response);
+    }
+
+    private void respond(GatewayRequest request, ClientReply response) {
+        if (request.callback != null && response instanceof ClientReply.Ran(RunOutcome outcome)) {
+            request.callback.accept(outcome);
+        } else {
+            context.emit(new Effect.Respond(request.requestId, response));
+        }
     }
 
     private void remove(GatewayRequest request) {

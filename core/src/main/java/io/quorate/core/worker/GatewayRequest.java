@@ -16,6 +16,7 @@ import io.quorate.core.redis.RunRequest;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.table.EntrySizes;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An in-flight client request at the gateway. */
@@ -61,6 +62,9 @@ final class GatewayRequest {
 
     /** Why a leader last rejected the Redis request, which is retried until its deadline. */
     Optional<RunOutcome> lastRejection = Optional.empty();
+
+    /** Receives the outcome of a Redis request in place of the client. */
+    @Nullable Consumer<RunOutcome> callback;
 
     private int partition = -1;
     private boolean isChecked;
@@ -110,8 +114,14 @@ final class GatewayRequest {
                 .orElse(response);
     }
 
+    /** Whether the request only waits, or only changes what its client waits for. */
     boolean isWatch() {
-        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed;
+        return request instanceof ClientRequest.Watch
+                || request instanceof ClientRequest.Feed
+                || (request instanceof ClientRequest.Run(RunRequest run)
+                        && run.waiting()
+                                .filter(wait -> wait.step() != RunRequest.Wait.Step.ATTEMPT)
+                                .isPresent());
     }
 
     boolean isWrite() {

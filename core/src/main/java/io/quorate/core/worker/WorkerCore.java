@@ -11,6 +11,8 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
@@ -181,6 +183,27 @@ public final class WorkerCore {
         } else {
             gateway.submit(requestId, user, request, deadlineNanos);
         }
+    }
+
+    /**
+     * Handles a request whose only unit is a {@link BlockingCommand}. The {@link Effect.Respond} has the same request ID,
+     * and comes when the command has taken something, failed or timed out.
+     *
+     * @param requestTimeoutNanos how long an attempt whose outcome is unknown is retried
+     */
+    public void block(long requestId, String user, RunRequest request, long requestTimeoutNanos, Now now) {
+        context.at(now);
+        gateway.blocked().add(requestId, user, request, requestTimeoutNanos);
+    }
+
+    /**
+     * Lets a blocking command time out now. An attempt in flight may still take something.
+     *
+     * @param isDisconnected whether the client is gone, so that the outcome of such an attempt is not awaited
+     */
+    public void unblock(long requestId, boolean isDisconnected, Now now) {
+        context.at(now);
+        gateway.blocked().unblock(requestId, isDisconnected);
     }
 
     /** A forwarded request was not sent, because the link is down or full. */

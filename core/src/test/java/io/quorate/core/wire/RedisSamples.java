@@ -163,6 +163,11 @@ final class RedisSamples {
         samples.put("not-served", reply(new RunOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RunOutcome.Unknown()));
         samples.put("script-missing", reply(new RunOutcome.ScriptMissing()));
+        var pop = new RunRequest(
+                3, 16, 0, 1 << 20, true, List.of(Unit.of(get)), List.of(), Optional.empty(), Optional.empty());
+        samples.put("renew", forward(pop.as(new RunRequest.Wait(RunRequest.Wait.Step.RENEW, 76, 300))));
+        samples.put("blocked", reply(new RunOutcome.Blocked(300, get, true)));
+        samples.put("woken", reply(new RunOutcome.Woken()));
         addPubSub(samples);
         return samples;
     }

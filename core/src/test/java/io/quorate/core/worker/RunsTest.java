@@ -345,7 +345,7 @@ class RunsTest {
                 .replies().stream().map(RunsTest::text).toList();
     }
 
-    private static String text(Reply reply) {
+    static String text(Reply reply) {
         return switch (reply) {
             case Reply.Simple(String text) -> text;
             case Reply.Failure(String text) -> text;
@@ -353,6 +353,8 @@ class RunsTest {
             case Reply.Bulk(Bytes bytes) -> bytes.toString();
             case Reply.Array(List<Reply> items) ->
                 items.stream().map(RunsTest::text).collect(Collectors.joining(","));
+            case Reply.Real(String text) -> text;
+            case Reply.Groups(var items) -> text(new Reply.Array(Reply.nested(items)));
             default -> "nil";
         };
     }

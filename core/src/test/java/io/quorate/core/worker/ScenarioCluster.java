@@ -177,7 +177,8 @@ final class ScenarioCluster {
         return result("peek");
     }
 
-    private long requestId(String name) {
+    /** Returns the ID for a new request with that name. */
+    long requestId(String name) {
         names.put(++lastRequestId, name);
         results.put(name, "pending");
         return lastRequestId;

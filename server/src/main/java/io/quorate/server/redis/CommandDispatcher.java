@@ -8,11 +8,13 @@ import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.CommandTable;
 import io.quorate.server.redis.command.Preparation;
 import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.command.PubSubCommands;
+import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.List;
 import java.util.Locale;
@@ -145,6 +147,9 @@ final class CommandDispatcher {
         }
         switch (prepared) {
             case Prepared.Immediate(var reply) -> reply(family, startNanos, reply.get());
+            case Prepared.Keyed keyed
+            when spec.flags().contains(CommandSpec.BLOCKING)
+                    && BlockingCommand.of(arguments).isPresent() -> block(calls.call(keyed), family, startNanos, bytes);
             case Prepared.Keyed keyed ->
                 send(
                         timed(
@@ -178,6 +183,18 @@ final class CommandDispatcher {
                                         resume(spec, resolved, bytes, metered(family, startNanos, callback)))));
             case Prepared.Control(Prepared.Action action) -> control(action, spec, arguments, startNanos, bytes);
         }
+    }
+
+    /** Adds a command that may wait. The metrics leave out the time for which it does. */
+    private void block(Call call, CommandFamily family, long startNanos, int bytes) {
+        pipeline.addExclusive(
+                client.protocol(),
+                bytes,
+                callback -> client.blocking()
+                        .start(
+                                done -> pipeline.lanes().block(call, done),
+                                (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback)
+                                        .accept(reply)));
     }
 
     /** Continues a deferred command, which is still the only one that runs. */

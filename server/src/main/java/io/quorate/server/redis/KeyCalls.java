@@ -71,9 +71,14 @@ final class KeyCalls {
                 return callback -> scatter(spec, arguments, parts, callback);
             }
         }
-        Unit unit = Unit.of(arguments);
-        Call call = call(partition(List.of(command), OptionalInt.empty()), List.of(command), () -> unit);
+        Call call = call(command);
         return callback -> lanes.add(call, callback);
+    }
+
+    /** Returns the call for a command whose keys must be in one partition. */
+    Call call(Prepared.Keyed command) throws CommandException {
+        Unit unit = Unit.of(command.arguments());
+        return call(partition(List.of(command), OptionalInt.empty()), List.of(command), () -> unit);
     }
 
     /** Returns the call that runs these commands as a unit. */

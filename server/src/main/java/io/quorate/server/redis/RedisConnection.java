@@ -34,6 +34,8 @@ final class RedisConnection {
 
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
 
+    private static final Reply CLOSING = new Reply.Failure("UNBLOCKED the connection is closing; nothing was taken");
+
     /** What the connections of a worker share. */
     record Shared(
             WorkerService service,
@@ -140,9 +142,9 @@ final class RedisConnection {
         return !waitsForPermit;
     }
 
-    /** Holds one permit for each pending command. */
+    /** Holds one permit for each pending command, except a blocked one. */
     private void updatePermits() {
-        int now = open ? pipeline.size() : 0;
+        int now = open && !client.blocking().isBlocked() ? pipeline.size() : 0;
         shared.permits().adjust(now - permitsHeld);
         permitsHeld = now;
     }
@@ -173,7 +175,10 @@ final class RedisConnection {
     private void applyBackpressure() {
         updatePermits();
         accountInput();
-        boolean full = open && (waitsForPermit || !pipeline.hasCapacity());
+        // A blocked connection keeps reading, or it would not notice that the client has closed it.
+        boolean full = client.blocking().isBlocked()
+                ? decoder.bufferedBytes() >= shared.limits().waitingBytes()
+                : waitsForPermit || !pipeline.hasCapacity();
         if (full != paused && open) {
             paused = full;
             if (full) {
@@ -284,6 +289,9 @@ final class RedisConnection {
     }
 
     private void closeIfDone() {
+        if (closesWhenWritten) {
+            client.blocking().unblock(CLOSING);
+        }
         if (open && closesWhenWritten && pipeline.isEmpty() && out == null && !writing) {
             socket.close();
         }
@@ -296,6 +304,9 @@ final class RedisConnection {
 
     /** Closes the connection if the client has stalled while sending a command or reading a reply. */
     void tick(long nowNanos) {
+        if (client.blocking().isBlocked() && !writing) {
+            stalledSinceNanos = nowNanos;
+        }
         boolean waitsForClient = writing || (decoder.hasPartialCommand() && !paused);
         if (waitsForClient
                 && nowNanos - stalledSinceNanos
@@ -322,6 +333,7 @@ final class RedisConnection {
             counted = 0;
             updatePermits();
             shared.clients().remove(client);
+            client.blocking().disconnected();
             client.subscriptions().closed(client.subscriber());
             ByteBuf left = out;
             if (left != null) {

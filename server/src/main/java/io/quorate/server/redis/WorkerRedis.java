@@ -157,6 +157,11 @@ public final class WorkerRedis {
         return open;
     }
 
+    /** The number of clients in a blocking command. Thread-safe. */
+    public int blockedClients() {
+        return shared.clients().blocked();
+    }
+
     /** Stops accepting commands, waits up to the grace period for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
         Promise<Void> closed = Promise.promise();

@@ -155,7 +155,8 @@ final class RedisConnections {
                 requireFaults(request, outcome);
                 cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
             }
-            case RunOutcome.ScriptMissing _ -> throw new IllegalStateException("the gateway sends missing scripts");
+            case RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+                throw new IllegalStateException("the gateway handles " + outcome);
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The log entry that the leader is building. The writes of one event loop iteration become one entry (group commit).
@@ -50,6 +51,7 @@ final class Batch {
     private final Map<Bytes, Integer> replaceableKeys = new HashMap<>();
 
     private final Map<Bytes, Integer> replaceablePages = new HashMap<>();
+    private Consumer<Change> listener = _ -> {};
     private boolean mayHavePages;
     private long createdIds;
     private long logTimeMillis;
@@ -77,6 +79,11 @@ final class Batch {
             mayHavePages |= entry.changes().stream().anyMatch(Change.PutPage.class::isInstance);
         }
         mayHavePages |= replica.table().hasAppliedPages() || context.redis.storesPages(replica.partition);
+    }
+
+    /** Sets who is told of each change. It must not change the batch. */
+    void onChange(Consumer<Change> newListener) {
+        listener = newListener;
     }
 
     /** Returns the index of the open entry. */
@@ -150,6 +157,7 @@ final class Batch {
         } else {
             tail.add(index(), change);
             bytes += EntrySizes.of(change) - EntrySizes.of(changes.set(position, change));
+            listener.accept(change);
         }
     }
 
@@ -277,6 +285,7 @@ final class Batch {
         }
         changes.add(change);
         bytes += EntrySizes.of(change);
+        listener.accept(change);
     }
 
     /** Appends the open entry to the log. */

@@ -38,7 +38,7 @@ import java.util.List;
  * <li>Replication: {@link LeaderTerm} tracks the peers, {@link Replicator} sends to them, and {@link StallDetector}
  *     detects a lost quorum.
  * <li>Writes: {@link Writes} evaluates them into the {@link Batch}, {@link WriteResponder} responds, and {@link
- *     WriteTracer} adds timings on request. {@link Runs} evaluates Redis commands.
+ *     WriteTracer} adds timings on request. {@link Runs} evaluates Redis commands, and {@link Waiters} orders the blocking ones.
  * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
  * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
@@ -156,6 +156,7 @@ public final class Leader {
 
     /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
+        runs.waiters().serve();
         batch.close();
         stall.batchFlushed();
         replicator.replicate();
@@ -244,6 +245,7 @@ public final class Leader {
         reads.tick();
         lease.tick();
         watches.tick();
+        runs.waiters().tick();
         feeds.poll();
         barrierQueue.tick();
         if (established) {

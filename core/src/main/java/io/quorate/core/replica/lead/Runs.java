@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -13,6 +14,7 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.replica.catchup.LeaderTerm;
@@ -68,6 +70,12 @@ final class Runs {
         final RunView view;
         int rounds;
 
+        /** Set if the request is an attempt of a blocking command. */
+        Waiters.@Nullable Waiter waiter;
+
+        /** The blocking command for later attempts. */
+        @Nullable Arguments resolved;
+
         /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
         int exceededRounds;
 
@@ -89,6 +97,7 @@ final class Runs {
     private final Lease lease;
     private final WriteLimits limits;
     private final NotificationSetting notifications;
+    private final Waiters waiters;
     private final Deque<Evaluated> uncommitted = new ArrayDeque<>();
     private final List<PendingRun> held = new ArrayList<>();
     private @Nullable PendingRun exclusive;
@@ -109,31 +118,77 @@ final class Runs {
         this.lease = lease;
         this.limits = limits;
         this.notifications = notifications;
+        this.waiters = new Waiters(replica, context, batch, this::hasReply);
+        batch.onChange(waiters::changed);
+    }
+
+    Waiters waiters() {
+        return waiters;
     }
 
     void run(Origin origin, RunRequest request, long deadlineNanos) {
+        Optional<BlockingCommand> blocking = request.waiting().flatMap(_ -> BlockingCommand.of(request.command()));
+        if (blocking.isEmpty()) {
+            admit(origin, request, deadlineNanos).ifPresent(this::start);
+            return;
+        }
+        RunRequest.Wait wait = request.waiting().orElseThrow();
+        switch (wait.step()) {
+            case ATTEMPT ->
+                admit(origin, request, deadlineNanos).ifPresent(run -> {
+                    Waiters.Waiter waiter = waiters.add(origin, request, blocking.get());
+                    run.waiter = waiter;
+                    waiters.hold(waiter, origin, () -> start(run));
+                });
+            case RENEW -> waiters.renew(origin, request, blocking.get());
+            case LEAVE -> waiters.leave(origin, request);
+        }
+        if (wait.step() != RunRequest.Wait.Step.ATTEMPT) {
+            respond(origin, new RunOutcome.Blocked(wait.ticket(), request.command(), false));
+        }
+    }
+
+    private Optional<PendingRun> admit(Origin origin, RunRequest request, long deadlineNanos) {
         int waiting = lease.waiting() + uncommitted.size() + held.size() + context.scripts.waiting();
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
             reject(origin, Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition);
-            return;
+            return Optional.empty();
         }
         Map<Bytes, ScriptEngine.Program> programs = request.scripts().isEmpty() ? Map.of() : new TreeMap<>();
         for (RunRequest.Script script : request.scripts()) {
             Optional<ScriptEngine.Program> program = context.redis.program(script);
             if (program.isEmpty() && script.source().isEmpty()) {
                 respond(origin, new RunOutcome.ScriptMissing());
-                return;
+                return Optional.empty();
             }
             program.ifPresent(compiled -> programs.put(script.sha1(), compiled));
         }
         if (!request.writes()) {
             lease.renew();
         }
-        var scope = new Interpreter.Scope(
+        Interpreter.Scope scope = scope(origin, request, programs);
+        return Optional.of(new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch)));
+    }
+
+    private Interpreter.Scope scope(Origin origin, RunRequest request, Map<Bytes, ScriptEngine.Program> programs) {
+        return new Interpreter.Scope(
                 origin.user(), context.redis.permissions(origin.user()), programs, key -> isHere(request, key));
-        start(new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch)));
+    }
+
+    private Keyspace keyspace(RunRequest request, KeyspaceEvents events, RunView view) {
+        long nowMillis = batch.evaluation().wallMillis();
+        return new Keyspace(
+                new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis),
+                view);
+    }
+
+    private boolean hasReply(Origin origin, RunRequest request, RunView view) {
+        Keyspace discarded = keyspace(request, KeyspaceEvents.NONE, view);
+        Reply reply = new Interpreter(discarded, scope(origin, request, Map.of()))
+                .run(request.units().getFirst());
+        return !BlockingCommand.isNothing(reply) || discarded.collectionPages().hasMissed();
     }
 
     private boolean isHere(RunRequest request, Bytes key) {
@@ -189,6 +244,12 @@ final class Runs {
             return;
         }
         log.finish();
+        if (run.waiter != null && BlockingCommand.isNothing(log.replies().getFirst())) {
+            run.resolved = run.resolved == null ? run.request.command() : run.resolved;
+            waiters.sleep(run.waiter, run.resolved);
+        } else if (run.waiter != null) {
+            waiters.remove(run.waiter);
+        }
         long index = Math.max(log.lastIndex(), run.view.requiredIndex());
         Evaluated evaluated = new Evaluated(run, log, index, context.nanos());
         if (index > replica.table().applied().index()) {
@@ -210,12 +271,12 @@ final class Runs {
             }
             return;
         }
-        long nowMillis = batch.evaluation().wallMillis();
-        var shared =
-                new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis);
-        Keyspace keyspace = new Keyspace(shared, run.view);
+        Keyspace keyspace = keyspace(request, events, run.view);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
         Reply reply = interpreter.run(log.next());
+        if (run.waiter != null && BlockingCommand.isNothing(reply)) {
+            run.resolved = run.waiter.command.withResolvedIds(keyspace);
+        }
         keyspace.announceOverwritten(run.view::isExpired);
         keyspace.releasePages(run.view::replaced);
         if (keyspace.hasRevealedRevision()) {
@@ -278,7 +339,11 @@ final class Runs {
         int acks = log.lastIndex() == 0
                 ? 0
                 : Math.max(term.configuration().writeQuorum(), term.acknowledgements(log.lastIndex()));
-        RunOutcome done = new RunOutcome.Done(log.replies(), acks, log.publishedIndex(), run.request.isRetry());
+        RunOutcome done = run.waiter != null
+                        && run.resolved != null
+                        && BlockingCommand.isNothing(log.replies().getFirst())
+                ? new RunOutcome.Blocked(run.waiter.ticket, run.resolved, run.request.isRetry())
+                : new RunOutcome.Done(log.replies(), acks, log.publishedIndex(), run.request.isRetry());
         if (log.lastIndex() > 0) {
             respond(run.origin, done);
         } else {
@@ -301,6 +366,7 @@ final class Runs {
             }
         }
         uncommitted.clear();
+        waiters.stepDown();
     }
 
     private void reject(Origin origin, Problem problem, String detail) {

@@ -35,7 +35,7 @@ public sealed interface Effect {
     record ReplyToController(String controller, DirectiveReply reply) implements Effect {}
 
     /** Forward a client request to another worker. */
-    record SendForward(String worker, ForwardedRequest request) implements Effect {}
+    record SendForward(String worker, String user, ForwardedRequest request) implements Effect {}
 
     /** Reply to a forwarded request. */
     record SendForwardReply(String worker, ForwardedReply reply) implements Effect {}

@@ -21,6 +21,7 @@ final class UiRedisHandler {
     private static final Map<String, String> MEMBERS = Map.of(
             "port", "port",
             "connections", "connections",
+            "blocked_clients", "blockedClients",
             "subscriptions", "subscriptions",
             "scripts_cached", "cachedScripts");
 

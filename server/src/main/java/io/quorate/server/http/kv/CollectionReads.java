@@ -89,7 +89,7 @@ public final class CollectionReads {
         Reply reply = switch (outcome) {
             case RunOutcome.Done done -> done.replies().getFirst();
             case RunOutcome.NotServed(Problem problem, String detail) -> throw ProblemException.of(problem, detail);
-            case RunOutcome.Unknown _, RunOutcome.ScriptMissing _ ->
+            case RunOutcome.Unknown _, RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
                 throw ProblemException.of(Problem.DEADLINE, "the leader did not respond in time");
         };
         if (reply instanceof Reply.Null) {

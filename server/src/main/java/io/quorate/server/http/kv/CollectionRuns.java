@@ -65,7 +65,7 @@ public final class CollectionRuns {
                 when done.replies().getFirst() instanceof Reply.Failure(String text) -> throw problem(text);
                 case RunOutcome.Done done -> respond.accept(done.replies());
                 case RunOutcome.NotServed(Problem problem, String detail) -> throw ProblemException.of(problem, detail);
-                case RunOutcome.Unknown _, RunOutcome.ScriptMissing _ ->
+                case RunOutcome.Unknown _, RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
                     exchange.reject(
                             ProblemException.of(Problem.DEADLINE, "The leader did not respond in time."),
                             writes ? Problems.UNKNOWN : Problems.NOT_APPLIED,

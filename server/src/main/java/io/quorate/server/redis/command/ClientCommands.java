@@ -47,6 +47,7 @@ public final class ClientCommands {
                 yield new Prepared.Immediate(() -> new Reply.Verbatim(client.line()));
             }
             case "LIST" -> list(arguments, client);
+            case "UNBLOCK" -> unblock(arguments, client);
             case "SETINFO" -> setInfo(arguments, client);
             case "NO-EVICT", "NO-TOUCH" -> {
                 requireWords(arguments, 3);
@@ -73,6 +74,22 @@ public final class ClientCommands {
             client.name(name);
             return Reply.OK;
         });
+    }
+
+    /** IDs are unique only within a worker, so it finds only this worker's clients, and only those of the same user. */
+    private static Prepared unblock(Arguments arguments, ClientState client) throws CommandException {
+        requireWords(arguments, Math.clamp(arguments.count(), 3, 4));
+        long id = arguments.integer(2);
+        Reply reply = switch (arguments.count() == 3 ? "TIMEOUT" : arguments.word(3)) {
+            case "TIMEOUT" -> new Reply.NullArray();
+            case "ERROR" -> Errors.failure("UNBLOCKED client unblocked via CLIENT UNBLOCK");
+            default -> throw new CommandException("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
+        };
+        return new Prepared.Immediate(() -> Reply.flag(client.registry()
+                .find(id)
+                .filter(other -> other.user().equals(client.user()))
+                .map(other -> other.blocking().unblock(reply))
+                .orElse(false)));
     }
 
     /** Answers the CLIENT LIST of other workers. */

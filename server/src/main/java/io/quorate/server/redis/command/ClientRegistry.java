@@ -2,7 +2,9 @@ package io.quorate.server.redis.command;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /** The clients of a worker and their shared state. Confined to the event loop. */
@@ -13,6 +15,7 @@ public final class ClientRegistry {
     private final Map<Long, ClientState> clients = new TreeMap<>();
     private final KeyCount keyCount = new KeyCount(System::nanoTime);
     private final SlowLog slowLog;
+    private final AtomicInteger blocked = new AtomicInteger();
     private int listings;
     private long opened;
     private long commands;
@@ -41,6 +44,19 @@ public final class ClientRegistry {
 
     Collection<ClientState> all() {
         return clients.values();
+    }
+
+    Optional<ClientState> find(long id) {
+        return Optional.ofNullable(clients.get(id));
+    }
+
+    /** The number of clients in a blocking command. Thread-safe. */
+    public int blocked() {
+        return blocked.get();
+    }
+
+    void adjustBlocked(int more) {
+        blocked.addAndGet(more);
     }
 
     public void countCommand() {

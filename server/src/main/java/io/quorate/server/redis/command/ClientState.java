@@ -103,6 +103,7 @@ public final class ClientState {
     private final RedisSettings settings;
     private final ScanPositions positions;
     private final Subscriber subscriber;
+    private final BlockingState blocking;
     private final long startNanos = System.nanoTime();
     private final AckTracker ackTracker = new AckTracker();
     private Watched watched = new Watched();
@@ -132,6 +133,7 @@ public final class ClientState {
         this.cluster = cluster.apply(this::caller);
         this.settings = this.cluster.settings();
         this.positions = positions;
+        this.blocking = new BlockingState(registry);
         this.subscriber = new Subscriber(output, this::permissions);
         this.caller = Caller.anonymous(address());
     }
@@ -194,6 +196,10 @@ public final class ClientState {
 
     public RedisSettings settings() {
         return settings;
+    }
+
+    public BlockingState blocking() {
+        return blocking;
     }
 
     public Subscriber subscriber() {
@@ -304,7 +310,9 @@ public final class ClientState {
     }
 
     private String flags() {
-        String flags = (subscriber.isSubscribed() ? "P" : "") + (transaction == null ? "" : "x");
+        String flags = (subscriber.isSubscribed() ? "P" : "")
+                + (transaction == null ? "" : "x")
+                + (blocking.isBlocked() ? "b" : "");
         return flags.isEmpty() ? "N" : flags;
     }
 }

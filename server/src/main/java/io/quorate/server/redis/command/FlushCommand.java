@@ -155,7 +155,8 @@ public final class FlushCommand {
                 case RunOutcome.Done done -> ackTracker.applied(request.partition(), applied(done.acks()));
                 case RunOutcome.NotServed(Problem problem, String detail) -> failed(Errors.ofRead(problem, detail));
                 case RunOutcome.Unknown _ -> failed(Errors.of(new Outcome.Unknown("")));
-                case RunOutcome.ScriptMissing _ -> throw new IllegalStateException("a flush has no script");
+                case RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+                    throw new IllegalStateException("the gateway handles " + outcome);
             }
             advance();
         });

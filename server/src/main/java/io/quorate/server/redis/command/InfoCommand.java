@@ -119,8 +119,8 @@ final class InfoCommand {
         section("Clients", """
                 connected_clients:%d
                 maxclients:%d
-                blocked_clients:0
-                """.formatted(registry.all().size(), RedisLimits.DEFAULT.connections()));
+                blocked_clients:%d
+                """.formatted(registry.all().size(), RedisLimits.DEFAULT.connections(), registry.blocked()));
         section("Memory", memory());
         section("Persistence", """
                 loading:0

@@ -20,7 +20,8 @@ final class SubcommandHelp {
                             "NO-EVICT (ON|OFF)",
                             "NO-TOUCH (ON|OFF)",
                             "SETINFO (LIB-NAME|LIB-VER) <value>",
-                            "SETNAME <name>"),
+                            "SETNAME <name>",
+                            "UNBLOCK <id> [TIMEOUT|ERROR]"),
             "COMMAND",
                     List.of(
                             "COUNT",

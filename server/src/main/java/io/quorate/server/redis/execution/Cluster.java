@@ -117,6 +117,10 @@ public final class Cluster {
         service.as(as).run(request, settings.commandTimeoutMillis(), guarded(callback));
     }
 
+    WorkerService.BlockedCommand block(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
+        return service.as(as).block(request, settings.commandTimeoutMillis(), guarded(callback));
+    }
+
     public void after(long millis, Runnable step) {
         timer.after(
                 Math.max(1, millis), () -> this.<Runnable>guarded(Runnable::run).accept(step));

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.core.log.Publication;
+import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Sends one connection's calls to their leaders. Each partition has a lane with one request in flight, which keeps the
@@ -66,6 +68,22 @@ public final class Lanes {
         if (call.kind() == Call.Kind.PUBLISH) {
             publishing.addLast(queued);
         }
+    }
+
+    /**
+     * Sends a blocking command while the connection has no other call.
+     *
+     * @param callback also receives how long the command has waited, in nanoseconds
+     */
+    public WorkerService.BlockedCommand block(Call call, ObjLongConsumer<Reply> callback) {
+        RunRequest request =
+                request(call, call.kind().writes(), List.of(call.unit().get()), List.of());
+        return cluster.block(
+                call.caller(),
+                request,
+                outcome -> callback.accept(
+                        replies(request, outcome).getFirst(),
+                        outcome instanceof RunOutcome.Done done ? done.waitedNanos() : 0));
     }
 
     /** The partition of the latest message that is still waiting. A message that follows it there needs no extra commit. */
@@ -160,6 +178,10 @@ public final class Lanes {
                 break;
             }
         }
+        return request(first, writes, units, scripts);
+    }
+
+    private RunRequest request(Call first, boolean writes, List<Unit> units, List<RunRequest.Script> scripts) {
         return new RunRequest(
                 first.partition(),
                 cluster.map().partitions(),
@@ -188,7 +210,8 @@ public final class Lanes {
             case RunOutcome.NotServed(Problem problem, String detail) ->
                 Collections.nCopies(count, Errors.ofRead(problem, detail));
             case RunOutcome.Unknown _ -> Collections.nCopies(count, Errors.of(new Outcome.Unknown("")));
-            case RunOutcome.ScriptMissing _ -> throw new IllegalStateException("the gateway sends missing scripts");
+            case RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+                throw new IllegalStateException("the gateway handles " + outcome);
         };
     }
 

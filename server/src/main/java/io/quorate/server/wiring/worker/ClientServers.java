@@ -125,7 +125,11 @@ final class ClientServers {
     /** Adds the statistics of the servers and the store. Thread-safe. */
     WorkerStats with(WorkerStats stats, int cachedScripts, long budgetsExceeded) {
         var ofRedis = new WorkerStats.Redis(
-                redisPort, redis.map(WorkerRedis::connections).orElse(0), cachedScripts, budgetsExceeded);
+                redisPort,
+                redis.map(WorkerRedis::connections).orElse(0),
+                redis.map(WorkerRedis::blockedClients).orElse(0),
+                cachedScripts,
+                budgetsExceeded);
         return stats.with(http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

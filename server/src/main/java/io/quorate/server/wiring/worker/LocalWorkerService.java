@@ -139,6 +139,19 @@ final class LocalWorkerService implements WorkerService {
     }
 
     @Override
+    public BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+        var run = new ClientRequest.Run(request);
+        if (!run.isAllowedBy(access.of(caller))) {
+            return WorkerService.super.block(request, timeoutMillis, callback);
+        }
+        return loop.block(
+                caller.user(),
+                request,
+                timeoutMillis,
+                audited(run, response -> callback.accept(((ClientReply.Ran) response).outcome())));
+    }
+
+    @Override
     public OptionalInt featureLevel() {
         return loop.core().isRegistered() ? OptionalInt.of(loop.core().level()) : OptionalInt.empty();
     }

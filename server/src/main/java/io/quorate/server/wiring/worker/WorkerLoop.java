@@ -9,6 +9,7 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.LogRecordCodecV1;
@@ -154,6 +155,15 @@ final class WorkerLoop implements StoreExecutor.Core {
         input(running -> running.request(requestId, user, request, deadlineNanos, now));
     }
 
+    /** Submits a blocking Redis command. */
+    WorkerService.BlockedCommand block(
+            String user, RunRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+        long requestId = requestIds.next();
+        requests.put(requestId, new PendingRequest(user, callback));
+        input(running -> running.block(requestId, user, request, timeoutMillis * Now.NANOS_PER_MILLI, now()));
+        return isDisconnected -> input(running -> running.unblock(requestId, isDisconnected, now()));
+    }
+
     long pull(Consumer<WorkerService.PullReport> callback) {
         long requestId = requestIds.next();
         pulls.put(requestId, callback);
@@ -245,7 +255,7 @@ final class WorkerLoop implements StoreExecutor.Core {
 
     private void forward(Effect.SendForward forward, MessageBatcher out) {
         PendingRequest pending = requests.get(forward.request().requestId());
-        out.forward(forward.worker(), pending == null ? "" : pending.user(), forward.request());
+        out.forward(forward.worker(), pending == null ? forward.user() : pending.user(), forward.request());
     }
 
     /** Rejects a forwarded request that its user is not authorized to make. */

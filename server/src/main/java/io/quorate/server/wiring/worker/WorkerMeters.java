@@ -85,6 +85,10 @@ public final class WorkerMeters {
                 "Number of open Redis client connections.",
                 current -> current.redis().connections());
         gauge(
+                "quorate.redis.blocked.clients",
+                "Number of Redis clients in a blocking command.",
+                current -> current.redis().blockedClients());
+        gauge(
                 "quorate.redis.scripts.cached",
                 "Number of Lua scripts in this worker's cache.",
                 current -> current.redis().cachedScripts());

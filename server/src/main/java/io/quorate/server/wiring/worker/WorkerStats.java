@@ -41,7 +41,7 @@ public record WorkerStats(
      * @param port 0 if the worker does not listen for Redis clients
      * @param budgetsExceeded commands, transactions and scripts that were stopped since startup
      */
-    public record Redis(int port, int connections, int cachedScripts, long budgetsExceeded) {}
+    public record Redis(int port, int connections, int blockedClients, int cachedScripts, long budgetsExceeded) {}
 
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
@@ -57,7 +57,7 @@ public record WorkerStats(
             new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false),
             0,
             0,
-            new Redis(0, 0, 0, 0),
+            new Redis(0, 0, 0, 0, 0),
             new PubSubMetrics(),
             StoreStats.NONE);
 

@@ -1,0 +1,96 @@
+package io.quorate.core.redis.command;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.collection.Timeout;
+import io.quorate.core.redis.stream.ReadRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a command waits for if it is called outside a transaction or script. The command's own function never waits: it
+ * validates the arguments, and returns null if there is nothing to take.
+ *
+ * @param keys the keys that it reads or pops from
+ * @param type the type that one of them must have
+ * @param timeoutMillis 0 to wait forever
+ * @param group the consumer group of XREADGROUP
+ */
+public record BlockingCommand(
+        Arguments arguments, List<Bytes> keys, CollectionType type, long timeoutMillis, Optional<Bytes> group) {
+
+    /** A longer timeout never expires. */
+    private static final long MAX_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    /** Returns empty if the command does not wait, or if its timeout is invalid. */
+    public static Optional<BlockingCommand> of(Arguments command) {
+        Optional<CommandSpec<LeaderCommand>> spec = LeaderCommands.find(command)
+                .filter(found -> found.flags().contains(CommandSpec.BLOCKING) && found.acceptsArity(command.count()));
+        try {
+            if (spec.isEmpty()) {
+                return Optional.empty();
+            }
+            return spec.get().family() == CommandFamily.STREAM ? ofRead(command) : ofPop(spec.get(), command);
+        } catch (CommandException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<BlockingCommand> ofPop(CommandSpec<?> spec, Arguments command) throws CommandException {
+        List<Bytes> keys = switch (spec.name()) {
+            case "BLMOVE", "BRPOPLPUSH" -> List.of(command.at(1));
+            default -> spec.keys(command);
+        };
+        CollectionType type = spec.family() == CommandFamily.LIST ? CollectionType.LIST : CollectionType.ZSET;
+        long timeoutMillis = Timeout.millis(command.at(spec.name().endsWith("MPOP") ? 1 : command.count() - 1), 0);
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BlockingCommand(command, keys, type, timeoutMillis, Optional.empty()));
+    }
+
+    private static Optional<BlockingCommand> ofRead(Arguments command) throws CommandException {
+        ReadRequest read = ReadRequest.parse(command);
+        Optional<Bytes> group = read.reader().map(ReadRequest.Reader::group);
+        return read.blockMillis().stream()
+                .mapToObj(millis -> new BlockingCommand(command, read.keys(), CollectionType.STREAM, millis, group))
+                .findFirst();
+    }
+
+    /** Whether a blocking command's reply says that there was nothing to take. */
+    public static boolean isNothing(Reply reply) {
+        return reply instanceof Reply.Null || reply instanceof Reply.NullArray;
+    }
+
+    /** Whether what it takes is gone for other clients. */
+    public boolean consumes() {
+        return type != CollectionType.STREAM || group.isPresent();
+    }
+
+    public boolean hasTimeout() {
+        return timeoutMillis > 0 && timeoutMillis <= MAX_TIMEOUT_MILLIS;
+    }
+
+    /** Returns the command with a stream's last ID in place of each {@code $} of XREAD. */
+    public Arguments withResolvedIds(Keyspace keyspace) {
+        if (consumes()) {
+            return arguments;
+        }
+        try {
+            List<Bytes> words = new ArrayList<>(arguments.words().subList(0, arguments.count() - keys.size()));
+            words.addAll(ReadRequest.parse(arguments).resolvedIds(keyspace));
+            return new Arguments(words);
+        } catch (CommandException wrongType) {
+            // The command was stopped by a missing page before it saw that key, and will run again.
+            return arguments;
+        }
+    }
+}

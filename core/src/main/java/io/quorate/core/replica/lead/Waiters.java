@@ -1,0 +1,399 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Value;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.log.Change;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.BlockingCommand;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The blocking commands of a partition, in a queue for each key. This state is in memory only, and decides the order of
+ * pops but not their safety (ADR 43).
+ *
+ * <p>The leader never pops on behalf of a waiter, whose client may be gone. It wakes the waiter, and the gateway sends the
+ * command again. Until that attempt has run, the waiter has a <em>claim</em>, and the attempts of younger waiters for the
+ * same keys are held.
+ */
+final class Waiters {
+
+    /** How long a claim holds back other waiters. */
+    private static final long CLAIM_NANOS = 250 * Now.NANOS_PER_MILLI;
+
+    /** A waiter is dropped after this time without a request. */
+    private static final long EXPIRY_NANOS = 3 * RunRequest.Wait.RENEWAL_MILLIS * Now.NANOS_PER_MILLI;
+
+    /** No further waiter of a key is woken while this many older ones have a claim. */
+    private static final int MAX_CLAIMS = 64;
+
+    /** The queues that one event loop iteration visits. */
+    private static final int MAX_VISITS = 1_024;
+
+    private static final long TICKETS_PER_MILLI = 1_000;
+
+    private static final Comparator<Waiter> OLDEST_FIRST =
+            Comparator.<Waiter>comparingLong(waiter -> waiter.ticket).thenComparingLong(waiter -> waiter.number);
+
+    /** Runs a command without effect. */
+    interface DryRun {
+        /** Whether the command would have a reply other than null. */
+        boolean hasReply(Origin origin, RunRequest request, RunView view);
+    }
+
+    static final class Waiter {
+        final BlockingCommand command;
+        final long ticket;
+
+        /** Where the wake-up goes. */
+        private final Origin client;
+
+        private RunRequest request;
+
+        /** Orders equal tickets, which different leaders may have issued. */
+        private final long number;
+
+        private final List<Queue> queues = new ArrayList<>(1);
+        private @Nullable Attempt held;
+        private long claimEndsNanos;
+        private long expiresNanos;
+
+        private Waiter(Origin client, RunRequest request, BlockingCommand command, long ticket, long number) {
+            this.client = client;
+            this.request = request;
+            this.command = command;
+            this.ticket = ticket;
+            this.number = number;
+        }
+    }
+
+    private record Attempt(Origin origin, Runnable start) {}
+
+    private record QueueKey(Bytes storedKey, CollectionType type) {}
+
+    private static final class Queue {
+        final QueueKey key;
+        final TreeSet<Waiter> sleeping = new TreeSet<>(OLDEST_FIRST);
+
+        /** The consuming waiters that have been woken, or whose attempts are held or running. */
+        final TreeSet<Waiter> claims = new TreeSet<>(OLDEST_FIRST);
+
+        /** Whether a sleeping waiter may have to be woken. No attempt starts until that is checked. */
+        boolean isStale;
+
+        boolean isLoading;
+
+        /** The number of waiters, including those whose XREAD is running, which are in neither set. */
+        int size;
+
+        Queue(QueueKey key) {
+            this.key = key;
+        }
+    }
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private final Batch batch;
+    private final DryRun dryRun;
+    private final Map<Origin, Waiter> waiters = new LinkedHashMap<>();
+    private final Map<QueueKey, Queue> queues = new LinkedHashMap<>();
+
+    /** The queues that {@link #serve} has to visit. */
+    private final SequencedSet<Queue> due = new LinkedHashSet<>();
+
+    /** The waiters whose claims can end, in that order. A held attempt waits for older claims only. */
+    private final SequencedSet<Waiter> timedClaims = new LinkedHashSet<>();
+
+    private long lastTicket;
+    private long lastNumber;
+    private long nextSweepNanos;
+
+    Waiters(Replica replica, WorkerContext context, Batch batch, DryRun dryRun) {
+        this.replica = replica;
+        this.context = context;
+        this.batch = batch;
+        this.dryRun = dryRun;
+    }
+
+    /** Adds a waiter for the request, in place of the one for an earlier request of the same client. */
+    Waiter add(Origin origin, RunRequest request, BlockingCommand command) {
+        leave(origin, request);
+        long ticket = request.waiting().orElseThrow().ticket();
+        ticket = ticket > 0 ? ticket : Math.max(lastTicket + 1, batch.logTimeMillis() * TICKETS_PER_MILLI);
+        lastTicket = Math.max(lastTicket, ticket);
+        Waiter waiter = new Waiter(client(origin, request), request, command, ticket, ++lastNumber);
+        waiter.expiresNanos = context.nanos() + EXPIRY_NANOS;
+        context.wakeBy(waiter.expiresNanos);
+        waiters.put(waiter.client, waiter);
+        for (Bytes key : new LinkedHashSet<>(command.keys())) {
+            var queueKey = new QueueKey(Databases.stored(request.database(), key), command.type());
+            Queue queue = queues.computeIfAbsent(queueKey, Queue::new);
+            queue.size++;
+            queue.sleeping.add(waiter);
+            waiter.queues.add(queue);
+        }
+        return waiter;
+    }
+
+    private static Origin client(Origin origin, RunRequest request) {
+        long requestId = request.waiting().orElseThrow().requestId();
+        return switch (origin) {
+            case Origin.Local local -> new Origin.Local(requestId, local.user());
+            case Origin.Remote remote -> new Origin.Remote(remote.worker(), requestId, remote.user());
+        };
+    }
+
+    void renew(Origin origin, RunRequest request, BlockingCommand command) {
+        Waiter known = waiters.get(client(origin, request));
+        if (known == null) {
+            add(origin, request, command).queues.forEach(this::invalidate);
+        } else {
+            known.expiresNanos = context.nanos() + EXPIRY_NANOS;
+        }
+    }
+
+    void leave(Origin origin, RunRequest request) {
+        Optional.ofNullable(waiters.get(client(origin, request))).ifPresent(this::remove);
+    }
+
+    /** Starts an attempt once no older waiter has a claim. It ends with {@link #sleep} or {@link #remove}. */
+    void hold(Waiter waiter, Origin origin, Runnable start) {
+        claim(waiter);
+        if (waiter.command.consumes()) {
+            waiter.held = new Attempt(origin, start);
+            waiter.queues.forEach(this::schedule);
+        } else {
+            start.run();
+        }
+    }
+
+    private void claim(Waiter waiter) {
+        for (Queue queue : waiter.queues) {
+            queue.sleeping.remove(waiter);
+            if (waiter.command.consumes()) {
+                queue.claims.add(waiter);
+            }
+        }
+    }
+
+    private void limitClaim(Waiter waiter) {
+        waiter.claimEndsNanos = context.nanos() + CLAIM_NANOS;
+        timedClaims.add(waiter);
+        context.wakeBy(waiter.claimEndsNanos);
+    }
+
+    /** The waiter's attempt has found nothing, and it waits for a reply to this command. */
+    void sleep(Waiter waiter, Arguments resolved) {
+        if (waiters.get(waiter.client) == waiter) {
+            waiter.request = waiter.request.with(Unit.of(resolved));
+            timedClaims.remove(waiter);
+            for (Queue queue : waiter.queues) {
+                queue.sleeping.add(waiter);
+                if (queue.claims.remove(waiter)) {
+                    invalidate(queue);
+                }
+            }
+        }
+    }
+
+    void remove(Waiter waiter) {
+        if (!waiters.remove(waiter.client, waiter)) {
+            return;
+        }
+        timedClaims.remove(waiter);
+        for (Queue queue : waiter.queues) {
+            queue.sleeping.remove(waiter);
+            if (queue.claims.remove(waiter)) {
+                invalidate(queue);
+            }
+            if (--queue.size == 0) {
+                queues.remove(queue.key);
+            }
+        }
+    }
+
+    /** Notes a change in the open entry. */
+    void changed(Change change) {
+        if (queues.isEmpty()) {
+            return;
+        }
+        if (change instanceof Change.Clear) {
+            queues.values().forEach(this::invalidate);
+        }
+        change.clientKey().ifPresent(key -> {
+            for (CollectionType type : CollectionType.ALL) {
+                Optional.ofNullable(queues.get(new QueueKey(key, type))).ifPresent(this::invalidate);
+            }
+        });
+    }
+
+    private void invalidate(Queue queue) {
+        queue.isStale = true;
+        schedule(queue);
+    }
+
+    private void schedule(Queue queue) {
+        due.add(queue);
+        context.touch(replica.partition);
+    }
+
+    /** Wakes the waiters for which there is something to take, and starts the attempts whose turn it is. */
+    void serve() {
+        for (int visits = 0; !due.isEmpty(); visits++) {
+            if (visits == MAX_VISITS) {
+                context.touch(replica.partition);
+                context.wakeBy(context.nanos());
+                return;
+            }
+            Queue queue = due.removeFirst();
+            if (queue.isStale && !queue.isLoading) {
+                check(queue, new RunView(replica, context, batch));
+            }
+            Waiter first = queue.claims.isEmpty() ? null : queue.claims.getFirst();
+            Attempt attempt = first == null ? null : first.held;
+            if (first != null
+                    && attempt != null
+                    && first.queues.stream().allMatch(each -> !each.isStale && each.claims.getFirst() == first)) {
+                first.held = null;
+                limitClaim(first);
+                attempt.start().run();
+            }
+        }
+    }
+
+    private void check(Queue queue, RunView view) {
+        List<Waiter> ready = queue.sleeping.isEmpty() ? List.of() : findReady(queue, view);
+        queue.isLoading = view.hasMisses();
+        queue.isStale = queue.isLoading;
+        if (queue.isLoading) {
+            view.load(
+                    () -> {
+                        check(queue, view);
+                        schedule(queue);
+                    },
+                    () -> {
+                        queue.isLoading = false;
+                        dismiss(List.copyOf(queue.sleeping));
+                        invalidate(queue);
+                    });
+        } else {
+            // A gateway on this worker attempts at once, so all claims must exist before the first wake-up.
+            for (Waiter waiter : ready) {
+                if (waiter.command.consumes()) {
+                    claim(waiter);
+                    limitClaim(waiter);
+                } else {
+                    remove(waiter);
+                }
+            }
+            ready.forEach(this::wake);
+        }
+    }
+
+    private List<Waiter> findReady(Queue queue, RunView view) {
+        Optional<Value> value = view.unexpired(queue.key.storedKey())
+                .map(Record::value)
+                .filter(stored -> stored.contentType().equals(queue.key.type().contentType()));
+        if (queue.key.type() == CollectionType.STREAM) {
+            return findReaders(queue, view, value.isPresent());
+        }
+        long elements = value.map(StoredCollection::lengthOf).orElse(0L);
+        List<Waiter> ready = new ArrayList<>();
+        for (Waiter waiter : queue.sleeping) {
+            if (ready.size() + queue.claims.headSet(waiter).size() >= Math.min(elements, MAX_CLAIMS)) {
+                break;
+            }
+            ready.add(waiter);
+        }
+        return ready;
+    }
+
+    /** A group's oldest waiter may take all new entries, so the next one is checked after its attempt. */
+    private List<Waiter> findReaders(Queue queue, RunView view, boolean isStream) {
+        Set<Bytes> groups = new HashSet<>();
+        List<Waiter> ready = new ArrayList<>();
+        for (Waiter waiter : queue.sleeping) {
+            Optional<Bytes> group = waiter.command.group();
+            boolean isNext = group.isEmpty()
+                    ? isStream
+                    : groups.add(group.get())
+                            && queue.claims.headSet(waiter).stream()
+                                    .noneMatch(older -> older.command.group().equals(group));
+            if (isNext && dryRun.hasReply(waiter.client, waiter.request, view)) {
+                ready.add(waiter);
+            }
+        }
+        return ready;
+    }
+
+    private void wake(Waiter waiter) {
+        replica.responder().respond(waiter.client, new ClientReply.Ran(new RunOutcome.Woken()));
+    }
+
+    /** Drops waiters. Those that are still there come back with their tickets. */
+    private void dismiss(List<Waiter> dropped) {
+        dropped.forEach(this::remove);
+        dropped.forEach(this::wake);
+    }
+
+    void tick() {
+        long now = context.nanos();
+        while (!timedClaims.isEmpty() && timedClaims.getFirst().claimEndsNanos <= now) {
+            // The worker may be dead or paused, and each of its other waiters would delay the queue as long again.
+            Origin late = timedClaims.getFirst().client;
+            dismiss(waiters.values().stream()
+                    .filter(waiter ->
+                            waiter.held == null && worker(waiter.client).equals(worker(late)))
+                    .toList());
+        }
+        if (!timedClaims.isEmpty()) {
+            context.wakeBy(timedClaims.getFirst().claimEndsNanos);
+        }
+        if (nextSweepNanos <= now) {
+            nextSweepNanos = now + EXPIRY_NANOS;
+            waiters.values().stream()
+                    .filter(waiter -> waiter.expiresNanos <= now)
+                    .toList()
+                    .forEach(this::remove);
+        }
+        if (!waiters.isEmpty()) {
+            context.wakeBy(nextSweepNanos);
+        }
+    }
+
+    private String worker(Origin origin) {
+        return origin instanceof Origin.Remote remote ? remote.worker() : context.self.worker();
+    }
+
+    /** Returns the held attempts. The gateways register the other waiters when they learn of the next leader. */
+    void stepDown() {
+        for (Waiter waiter : List.copyOf(waiters.values())) {
+            remove(waiter);
+            if (waiter.held != null) {
+                replica.responder().notLeader(waiter.held.origin(), replica.term());
+            }
+        }
+    }
+}

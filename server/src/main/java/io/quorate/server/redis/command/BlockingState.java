@@ -1,0 +1,58 @@
+package io.quorate.server.redis.command;
+
+import io.quorate.core.port.WorkerService.BlockedCommand;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.BlockingCommand;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The blocking command that a connection is running, if any. Confined to the event loop. */
+public final class BlockingState {
+    private final ClientRegistry registry;
+    private @Nullable BlockedCommand command;
+    private boolean isBlocked;
+
+    /** What the client gets if the command is unblocked before it has taken something. */
+    private @Nullable Reply unblockedReply;
+
+    BlockingState(ClientRegistry registry) {
+        this.registry = registry;
+    }
+
+    /**
+     * @param send sends the command, given its callback
+     * @param callback receives the reply and the nanoseconds waited
+     */
+    public void start(Function<ObjLongConsumer<Reply>, BlockedCommand> send, ObjLongConsumer<Reply> callback) {
+        isBlocked = true;
+        unblockedReply = null;
+        registry.adjustBlocked(1);
+        command = send.apply((reply, waitedNanos) -> {
+            isBlocked = false;
+            registry.adjustBlocked(-1);
+            callback.accept(
+                    unblockedReply != null && BlockingCommand.isNothing(reply) ? unblockedReply : reply, waitedNanos);
+        });
+    }
+
+    public boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** Ends the wait with this reply, unless the command has just taken something; returns whether it was blocked. */
+    public boolean unblock(Reply reply) {
+        if (!isBlocked || command == null) {
+            return false;
+        }
+        unblockedReply = reply;
+        command.unblock(false);
+        return true;
+    }
+
+    public void disconnected() {
+        if (isBlocked && command != null) {
+            command.unblock(true);
+        }
+    }
+}
