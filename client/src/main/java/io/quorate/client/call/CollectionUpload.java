@@ -118,6 +118,9 @@ public final class CollectionUpload {
                 return Optional.of(new BulkResult.Applied(response.revision().orElse(Revision.NONE)));
             }
             last = ProblemBody.refusalOf(reply);
+            if (last.is(Problem.NO_SUCH_PATH)) {
+                last = Refusal.of(Problem.BAD_REQUEST, "Collections require workers of release 0.3.0 or later.");
+            }
             if (!ProblemBody.isNotApplied(reply)) {
                 mayBeApplied = true;
                 isInDoubt |= isLast;

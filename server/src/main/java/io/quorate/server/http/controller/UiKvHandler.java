@@ -12,6 +12,7 @@ import io.quorate.server.http.exchange.Query;
 import io.quorate.server.http.exchange.RequestKeys;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.exchange.UriCoding;
+import io.quorate.server.http.kv.CollectionHandler;
 import io.quorate.server.http.kv.CollectionReads;
 import io.quorate.server.http.kv.KvCollection;
 import io.quorate.server.http.kv.KvHandler;
@@ -62,7 +63,7 @@ final class UiKvHandler {
 
     void elements(Exchange exchange) {
         String path = exchange.path().substring("/ui/api".length());
-        RequestKeys.of(path, CollectionReads.PREFIX);
+        RequestKeys.of(path, CollectionHandler.PREFIX);
         exchange.query(CollectionReads.PARAMETERS);
         send(exchange, exchange.withQuery(path), Bytes.EMPTY, candidates(service, Optional.empty()));
     }

@@ -5,6 +5,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
@@ -13,30 +14,23 @@ import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
-import io.quorate.server.http.exchange.RequestKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Runs the requests to {@code /collections/{key}} at the key's leader, and turns failures into responses. */
-public final class CollectionRuns {
-
-    public static final String PREFIX = "/collections/";
+final class CollectionRuns {
 
     private final WorkerService service;
     private final HttpSettings settings;
 
-    public CollectionRuns(WorkerService service, HttpSettings settings) {
+    CollectionRuns(WorkerService service, HttpSettings settings) {
         this.service = service;
         this.settings = settings;
     }
 
-    static Bytes key(Exchange exchange) {
-        return RequestKeys.of(exchange.path(), PREFIX);
-    }
-
     Partitioning partitioning() {
-        if (service.map().partitions() == 0) {
+        if (service.map().partitions() == 0 || service.featureLevel().isEmpty()) {
             throw ProblemException.withoutMap();
         }
         return new Partitioning(service.map().partitions());
@@ -44,10 +38,15 @@ public final class CollectionRuns {
 
     /** @param respond receives the replies, unless the first one is an error */
     void run(Exchange exchange, Bytes key, boolean writes, List<Unit> units, Consumer<List<Reply>> respond) {
+        if (!(writes
+                ? exchange.permissions().canWrite(key)
+                : exchange.permissions().canRead(key))) {
+            throw ProblemException.of(settings.access().deny(exchange.caller(), (writes ? "write " : "read ") + key));
+        }
         int partition = partitioning().of(key);
         if (service.featureLevel().orElse(FeatureLevel.FIRST) < FeatureLevel.V0_3) {
-            throw ProblemException.of(
-                    Problem.NOT_READY, "Collections are available once every node has been upgraded to 0.3.0.");
+            throw ProblemException.badRequest(
+                    "The cluster has no collections until all of its nodes run release 0.3.0 or later.");
         }
         var request = new RunRequest(
                 partition,
@@ -62,7 +61,8 @@ public final class CollectionRuns {
         service.as(exchange.caller()).run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
             switch (outcome) {
                 case RunOutcome.Done done
-                when done.replies().getFirst() instanceof Reply.Failure(String text) -> throw problem(text);
+                when done.replies().getFirst() instanceof Reply.Failure(String text) ->
+                    throw problem(key, writes, text);
                 case RunOutcome.Done done -> respond.accept(done.replies());
                 case RunOutcome.NotServed(Problem problem, String detail) -> throw ProblemException.of(problem, detail);
                 case RunOutcome.Unknown _, RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
@@ -74,18 +74,22 @@ public final class CollectionRuns {
         }));
     }
 
-    private static ProblemException problem(String error) {
+    private static ProblemException problem(Bytes key, boolean writes, String error) {
         String[] words = error.split(" ", 2);
         String detail = Character.toUpperCase(words[1].charAt(0)) + words[1].substring(1) + ".";
         return switch (words[0]) {
             case "NOPERM" -> ProblemException.of(Problem.FORBIDDEN, "The user's roles do not permit this request.");
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
-            case "WRONGTYPE" -> ProblemException.badRequest("The key holds a string, not a collection. Use /kv.");
-            default ->
-                error.contains(" bytes")
-                        ? ProblemException.of(Problem.VALUE_TOO_LARGE, detail)
-                        : ProblemException.of(
-                                error.contains("is missing") ? Problem.INTERNAL : Problem.BAD_REQUEST, detail);
+            case "WRONGTYPE" ->
+                ProblemException.badRequest(
+                        "Key '" + key + "' holds a string, not a collection. Read it with GET /kv/{key}.");
+            default -> {
+                Problem ofWrite = error.contains(" at most ") || error.contains(Budget.READS_TOO_MUCH)
+                        ? Problem.VALUE_TOO_LARGE
+                        : Problem.BAD_REQUEST;
+                yield ProblemException.of(
+                        writes && !error.contains(" is missing") ? ofWrite : Problem.INTERNAL, detail);
+            }
         };
     }
 }

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code PUT /collections/{key}}: replaces a key with a collection. A large one is sent in numbered parts, which are
  * assembled under {@link StagingKeys} and take the key's place with the last part.
  */
-public final class CollectionWrites {
+final class CollectionWrites {
 
     private static final List<String> PARAMETERS =
             List.of(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
@@ -45,16 +45,18 @@ public final class CollectionWrites {
     private final CollectionRuns runs;
     private final HttpSettings settings;
 
-    public CollectionWrites(CollectionRuns runs, HttpSettings settings) {
+    CollectionWrites(CollectionRuns runs, HttpSettings settings) {
         this.runs = runs;
         this.settings = settings;
     }
 
-    public void handle(Exchange exchange) {
+    void handle(Exchange exchange, Bytes key) {
         Routes.jsonOnly(exchange);
-        Bytes key = CollectionRuns.key(exchange);
         Query query = exchange.query(PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
+        if (!parameters.idempotency().equals(Idempotency.NONE)) {
+            throw ProblemException.badRequest("A collection takes no idempotency key or session. Use a condition.");
+        }
         Optional<Revision> expected = expected(parameters.condition());
         Lifetime lifetime = lifetime(parameters, query);
         int part = query.number("part", 0, MAX_PARTS, 0);

@@ -20,7 +20,7 @@ import io.quorate.server.http.exchange.RequestMeter;
 import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.kv.BatchHandler;
-import io.quorate.server.http.kv.CollectionReads;
+import io.quorate.server.http.kv.CollectionHandler;
 import io.quorate.server.http.kv.KeyPages;
 import io.quorate.server.http.kv.KvCollection;
 import io.quorate.server.http.kv.KvHandler;
@@ -50,7 +50,7 @@ public final class WorkerHttp {
     private final AccessService access;
     private final KvHandler kv;
     private final KvCollection collection;
-    private final CollectionReads collectionReads;
+    private final CollectionHandler redisCollections;
     private final BatchHandler batch;
     private final SessionHandler session;
     private final WatchMetrics watchMetrics = new WatchMetrics();
@@ -79,7 +79,7 @@ public final class WorkerHttp {
         this.access = settings.access();
         this.kv = new KvHandler(service, settings);
         this.collection = new KvCollection(service, settings);
-        this.collectionReads = new CollectionReads(service, settings);
+        this.redisCollections = new CollectionHandler(service, settings);
         this.batch = new BatchHandler(service, settings);
         this.session = new SessionHandler(service, settings);
         this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
@@ -109,7 +109,7 @@ public final class WorkerHttp {
     static Permission permission(Exchange exchange) {
         String path = exchange.path();
         if (path.startsWith(KvHandler.PREFIX)
-                || path.startsWith(CollectionReads.PREFIX)
+                || path.startsWith(CollectionHandler.PREFIX)
                 || path.startsWith(ReplicateHandler.PREFIX)) {
             return Permission.AUTHENTICATED;
         }
@@ -128,8 +128,8 @@ public final class WorkerHttp {
             kv.handle(exchange);
             return;
         }
-        if (path.startsWith(CollectionReads.PREFIX)) {
-            collectionReads.handle(exchange);
+        if (path.startsWith(CollectionHandler.PREFIX)) {
+            redisCollections.handle(exchange);
             return;
         }
         if (path.startsWith(ReplicateHandler.PREFIX)) {

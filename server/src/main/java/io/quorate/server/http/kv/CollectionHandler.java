@@ -1,0 +1,34 @@
+package io.quorate.server.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.port.WorkerService;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.exchange.RequestKeys;
+import io.quorate.server.http.exchange.Routes;
+
+/** {@code /collections/{key}}: reads a page of a Redis collection, or replaces a key with one. */
+public final class CollectionHandler {
+    public static final String PREFIX = "/collections/";
+
+    private final CollectionRuns runs;
+    private final CollectionWrites writes;
+
+    public CollectionHandler(WorkerService service, HttpSettings settings) {
+        this.runs = new CollectionRuns(service, settings);
+        this.writes = new CollectionWrites(runs, settings);
+    }
+
+    public void handle(Exchange exchange) {
+        exchange.route("/collections");
+        switch (exchange.method()) {
+            case "GET", "HEAD" -> CollectionReads.handle(exchange, key(exchange), runs);
+            case "PUT" -> writes.handle(exchange, key(exchange));
+            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, PUT");
+        }
+    }
+
+    private static Bytes key(Exchange exchange) {
+        return RequestKeys.of(exchange.path(), PREFIX);
+    }
+}
