@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.server.backup.BackupException;
 import io.quorate.server.config.InvalidSettingsException;
@@ -93,7 +94,7 @@ public final class Main extends CommandGroup {
             throws Exception {
         int code = switch (failure) {
             case InvalidSettingsException _, InvalidCertificateException _ -> ExitCode.USAGE;
-            case StartupException _, BackupException _ -> ExitCode.FAILED;
+            case StartupException _, BackupException _, ElementSpool.SpoolException _ -> ExitCode.FAILED;
             case CommandFailedException failed -> failed.exitCode();
             default -> throw failure;
         };

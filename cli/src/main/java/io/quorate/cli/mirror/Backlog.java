@@ -24,7 +24,11 @@ final class Backlog {
     /** A healthy watch sends a heartbeat every five seconds. */
     private static final long HEARTBEAT_TIMEOUT_MILLIS = 7_000;
 
+    /** How often idle threads look for a collection whose pause has ended. */
+    private static final long POLL_MILLIS = 100;
+
     private final LongSupplier clockMillis;
+    private final CollectionSchedule collections = new CollectionSchedule();
     private final SequencedMap<Bytes, Long> keys = new LinkedHashMap<>();
     private final Map<Side, Long> comparisons = new EnumMap<>(Side.class);
     private final Map<Side, Long> lastEventMillis = new EnumMap<>(Side.class);
@@ -77,8 +81,42 @@ final class Backlog {
         changedKeys.forEach(key -> keys.putIfAbsent(key, clockMillis.getAsLong()));
     }
 
+    /** Queues a collection of the current work for copying. Blocks while {@link #MAX_KEYS} others wait. */
+    synchronized void addCollection(Bytes key) {
+        try {
+            while (collections.size() >= MAX_KEYS) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        long now = clockMillis.getAsLong();
+        collections.add(key, Math.min(now, inProgressSinceMillis), now);
+        notifyAll();
+    }
+
+    /** Omits the collections that wait or are being copied. They are requeued after their copy. */
+    synchronized List<Bytes> withoutCollections(List<Bytes> candidates) {
+        return candidates.stream().filter(key -> !collections.isStale(key)).toList();
+    }
+
+    /** Blocks until the copy of a collection is due. */
+    synchronized Bytes takeCollection() throws InterruptedException {
+        Optional<Bytes> due = collections.start(clockMillis.getAsLong());
+        for (; due.isEmpty(); due = collections.start(clockMillis.getAsLong())) {
+            wait(POLL_MILLIS);
+        }
+        return due.get();
+    }
+
+    /** @param isDone false if the copy must be repeated */
+    synchronized void finishCollection(Bytes key, boolean isDone) {
+        keys.merge(key, collections.finish(key, isDone, clockMillis.getAsLong()), Math::min);
+        notifyAll();
+    }
+
     private long oldestMillis() {
-        return Stream.concat(keys.values().stream().limit(1), comparisons.values().stream())
+        return Stream.concat(keys.values().stream(), comparisons.values().stream())
                 .reduce(inProgressSinceMillis, Math::min);
     }
 
@@ -88,7 +126,7 @@ final class Backlog {
         long oldest = lastEventMillis.entrySet().stream()
                 .filter(last -> !watched.contains(last.getKey()) || now - last.getValue() > HEARTBEAT_TIMEOUT_MILLIS)
                 .map(Map.Entry::getValue)
-                .reduce(oldestMillis(), Math::min);
+                .reduce(Math.min(oldestMillis(), collections.oldestMillis()), Math::min);
         return oldest == Long.MAX_VALUE ? 0 : Math.max(1, now - oldest);
     }
 }

@@ -1,8 +1,10 @@
 package io.quorate.cli.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
+import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
@@ -11,14 +13,17 @@ import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.CollectionRead;
 import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.redis.transfer.StagingKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -64,11 +69,17 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
                 .toList();
     }
 
+    /** An unfinished upload of a collection counts as absent. */
     @Override
     public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
         return switch (client.getRecords(keys)) {
             case RecordsResult.Records(List<Optional<Record>> records) ->
-                records.stream().map(each -> each.map(ClusterSite::asCopied)).toList();
+                IntStream.range(0, keys.size())
+                        .mapToObj(index -> records.get(index)
+                                .filter(record -> !(StagingKeys.matches(keys.get(index))
+                                        && CollectionSummary.of(record.value()).isPresent()))
+                                .map(ClusterSite::asCopied))
+                        .toList();
             case RecordsResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
         };
     }
@@ -89,18 +100,32 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
         for (BulkResult result :
                 client.bulkWrite(copies.stream().map(ClusterSite::command).toList())) {
             boolean deletion = copies.get(revisions.size()).version().isEmpty();
-            revisions.add(
-                    switch (result) {
-                        case BulkResult.Applied(Revision revision) -> Optional.of(deletion ? Revision.NONE : revision);
-                        case BulkResult.ConditionFailed(boolean inDoubt) when !inDoubt -> Optional.empty();
-                        // Reported as a conflict, the mirror's own write could later be mistaken for a client's.
-                        case BulkResult.ConditionFailed _ ->
-                            throw RequestFailedException.unknownOutcome("The response to a write was lost.");
-                        case BulkResult.Unknown(String detail) -> throw RequestFailedException.unknownOutcome(detail);
-                        case BulkResult.NotApplied(Refusal why) -> throw RequestFailedException.of(why);
-                    });
+            revisions.add(revisionOf(result).map(revision -> deletion ? Revision.NONE : revision));
         }
         return revisions;
+    }
+
+    @Override
+    public CollectionRead readCollection(Bytes key) {
+        return CollectionRead.of(client, key);
+    }
+
+    @Override
+    public Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException {
+        Command.Put put = (Command.Put) command(copy);
+        return revisionOf(client.putCollection(put.key(), elements, put.condition(), put.lifetime()));
+    }
+
+    private static Optional<Revision> revisionOf(BulkResult result) throws RequestFailedException {
+        return switch (result) {
+            case BulkResult.Applied(Revision revision) -> Optional.of(revision);
+            case BulkResult.ConditionFailed(boolean inDoubt) when !inDoubt -> Optional.empty();
+            // Reported as a conflict, the mirror's own write could later be mistaken for a client's.
+            case BulkResult.ConditionFailed _ ->
+                throw RequestFailedException.unknownOutcome("The response to a write was lost.");
+            case BulkResult.Unknown(String detail) -> throw RequestFailedException.unknownOutcome(detail);
+            case BulkResult.NotApplied(Refusal why) -> throw RequestFailedException.of(why);
+        };
     }
 
     private static Command command(Copy copy) {

@@ -5,6 +5,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.Pause;
+import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListingEndedException;
@@ -15,18 +16,22 @@ import io.quorate.client.WatchOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Runs a mirror. One thread per cluster watches for changes and fills the {@link Backlog}; a third drains it through
- * the {@link Reconciler}. Transient failures are retried indefinitely.
+ * the {@link Reconciler}, and leaves collections to further threads. Transient failures are retried indefinitely.
  */
 public final class Mirror {
     private static final int CONCURRENT_BATCHES = 16;
     private static final int ROUND_KEYS = CONCURRENT_BATCHES * WriteRequest.MAX_COMMANDS;
+    private static final int CONCURRENT_COLLECTIONS = 8;
     private static final long PAUSE_MILLIS = 1_000;
 
     private final ClusterSite from;
@@ -36,6 +41,9 @@ public final class Mirror {
     private final Reconciler reconciler;
     private final Backlog backlog = new Backlog(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private final CompletableFuture<RequestFailedException> stopped = new CompletableFuture<>();
+
+    /** The collections that changed too often to be read at their last attempt. */
+    private final Set<Bytes> unreadable = ConcurrentHashMap.newKeySet();
 
     private volatile String lastError = "";
 
@@ -57,7 +65,12 @@ public final class Mirror {
 
     public Status status() {
         long lagMillis = backlog.lagMillis();
-        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : lastError);
+        String trouble = unreadable.stream()
+                .findAny()
+                .filter(_ -> lastError.isEmpty())
+                .map(key -> "the collection " + Printable.of(key.toString()) + " changes faster than it can be read")
+                .orElse(lastError);
+        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : trouble);
     }
 
     /** Starts the threads. The future completes with the cause if the mirror stops. */
@@ -69,6 +82,7 @@ public final class Mirror {
                         Problem.INTERNAL, "The mirror stopped; no data is lost: " + failure.getMessage())));
         Stream.of(Side.values()).forEach(side -> builder.start(() -> watch(side)));
         builder.start(this::work);
+        IntStream.range(0, CONCURRENT_COLLECTIONS).forEach(_ -> builder.start(this::copyCollections));
         return stopped;
     }
 
@@ -101,6 +115,30 @@ public final class Mirror {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void copyCollections() {
+        try {
+            while (!stopped.isDone()) {
+                Bytes key = backlog.takeCollection();
+                backlog.finishCollection(key, copyCollection(key));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean copyCollection(Bytes key) {
+        try {
+            if (reconciler.copyCollection(key)) {
+                unreadable.remove(key);
+                return true;
+            }
+            unreadable.add(key);
+        } catch (RequestFailedException failure) {
+            pauseOrStop(failure.isInvalidRequest() ? failure.withAdvice("The key is " + key + ".") : failure);
+        }
+        return false;
     }
 
     private void compare(Side side) {
@@ -138,7 +176,8 @@ public final class Mirror {
     private List<Bytes> reconcile(List<Bytes> keys) {
         while (!stopped.isDone()) {
             try {
-                return reconciler.reconcile(keys);
+                List<Bytes> own = backlog.withoutCollections(keys);
+                return own.isEmpty() ? own : reconciler.reconcile(own, backlog::addCollection);
             } catch (RequestFailedException failure) {
                 if (failure.isInvalidRequest() && keys.size() > 1) {
                     return keys.stream()

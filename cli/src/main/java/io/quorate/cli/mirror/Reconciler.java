@@ -1,10 +1,14 @@
 package io.quorate.cli.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ElementSpool;
+import io.quorate.client.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -42,8 +47,12 @@ final class Reconciler {
         this.bothWays = bothWays;
     }
 
-    /** Returns the keys that were modified concurrently and must be reconciled again. */
-    List<Bytes> reconcile(List<Bytes> keys) throws RequestFailedException {
+    /**
+     * Returns the keys that were modified concurrently and must be reconciled again.
+     *
+     * @param staleCollections receives the keys that need {@link #copyCollection}
+     */
+    List<Bytes> reconcile(List<Bytes> keys, Consumer<Bytes> staleCollections) throws RequestFailedException {
         List<Optional<Record>> allFrom = from.read(keys);
         List<Optional<Record>> allTo = to.read(keys);
         long aheadMillis = aheadMillis(allFrom, allTo);
@@ -56,6 +65,12 @@ final class Reconciler {
             CommonAncestor before = ledger.get(key);
             requireNoRegression(Side.FROM, before, atFrom);
             requireNoRegression(Side.TO, before, atTo);
+            if (isCollection(atFrom) || (bothWays && isCollection(atTo))) {
+                if (isStaleCollection(before, atFrom, atTo)) {
+                    staleCollections.accept(key);
+                }
+                continue;
+            }
             if (CommonAncestor.areEqual(atFrom, atTo)) {
                 CommonAncestor equal =
                         CommonAncestor.of(CommonAncestor.revisionOf(atFrom), CommonAncestor.revisionOf(atTo));
@@ -85,6 +100,57 @@ final class Reconciler {
             }
         }
         ledger.save(updates);
+        return write(steps);
+    }
+
+    private static boolean isCollection(Optional<Record> record) {
+        return record.map(Record::value).flatMap(CollectionSummary::of).isPresent();
+    }
+
+    /** Equal summaries say nothing about the elements, so only the revisions are compared. */
+    private boolean isStaleCollection(CommonAncestor base, Optional<Record> atFrom, Optional<Record> atTo)
+            throws RequestFailedException {
+        if (bothWays) {
+            throw RequestFailedException.notApplied(
+                    Problem.BAD_REQUEST,
+                    "A two-way mirror cannot replicate Redis collections, because the last write would discard the other"
+                            + " cluster's changes to all elements. Mirror one way, or choose a --prefix without"
+                            + " collections.");
+        }
+        return !base.isUnchanged(Side.FROM, CommonAncestor.revisionOf(atFrom))
+                || !base.isUnchanged(Side.TO, CommonAncestor.revisionOf(atTo));
+    }
+
+    /**
+     * Replaces the target's key with the source's collection. The key must be reconciled again afterwards.
+     *
+     * @return false if the collection changes too often to be read
+     */
+    boolean copyCollection(Bytes key) throws RequestFailedException {
+        Optional<Record> replaced = to.read(List.of(key)).getFirst();
+        CollectionRead read = from.readCollection(key);
+        if (read instanceof CollectionRead.Failed(Refusal why) && !why.is(Problem.BAD_REQUEST)) {
+            throw RequestFailedException.of(why);
+        }
+        if (read instanceof CollectionRead.Complete(Record record, ElementSpool elements)) {
+            try (elements) {
+                Optional<Record> version = Optional.of(record);
+                CommonAncestor before = ledger.get(key);
+                requireNoRegression(Side.FROM, before, version);
+                requireNoRollback(Side.FROM);
+                ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
+                Optional<Revision> written =
+                        to.writeCollection(new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)), elements);
+                if (written.isPresent()) {
+                    ledger.save(Map.of(key, CommonAncestor.of(record.revision(), written.get())));
+                    copied.incrementAndGet();
+                }
+            }
+        }
+        return !(read instanceof CollectionRead.Changing);
+    }
+
+    private List<Bytes> write(List<Step> steps) throws RequestFailedException {
         List<Bytes> conflicts = new ArrayList<>();
         for (Side target : Side.values()) {
             conflicts.addAll(write(

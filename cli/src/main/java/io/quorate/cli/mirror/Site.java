@@ -1,9 +1,11 @@
 package io.quorate.cli.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.CollectionRead;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +27,13 @@ interface Site {
      * been applied.
      */
     List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException;
+
+    CollectionRead readCollection(Bytes key);
+
+    /**
+     * Like {@link #write}, for one collection. The revision is {@link Revision#NONE} if the cluster did not report it.
+     */
+    Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException;
 
     /**
      * Returns the salvages and restores that may have lost writes, as reported by the active controller. Throws if

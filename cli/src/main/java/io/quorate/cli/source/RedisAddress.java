@@ -14,10 +14,12 @@ import java.util.regex.Pattern;
  * names with underscores. Error messages never quote the URL, which may contain a password.
  *
  * @param host a name or an IP address, without brackets
+ * @param database empty if the URL names none
  * @param user empty for the default user
  * @param password empty for none
  */
-public record RedisAddress(boolean tls, String host, int port, int database, String user, String password) {
+public record RedisAddress(
+        boolean tls, String host, int port, Optional<Integer> database, String user, String password) {
     private static final int DEFAULT_PORT = 6_379;
     private static final int MAX_PORT = 65_535;
     private static final Pattern ANY_URL = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+://");
@@ -52,7 +54,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
                 login.length > 1 ? decoded(login[1]) : otherPassword.orElse(first));
     }
 
-    private static int database(Matcher url) throws CommandFailedException {
+    private static Optional<Integer> database(Matcher url) throws CommandFailedException {
         Optional<Integer> database = Optional.ofNullable(url.group("db")).map(Integer::valueOf);
         for (String parameter :
                 Objects.requireNonNullElse(url.group("query"), "").split("&", -1)) {
@@ -71,7 +73,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
                                 + " --redis-key.");
             }
         }
-        return database.orElse(0);
+        return database;
     }
 
     private static String decoded(String text) throws CommandFailedException {
@@ -91,7 +93,11 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
     /** Returns the address without its credentials. */
     @Override
     public String toString() {
-        return "%s://%s:%d/%d"
-                .formatted(tls ? "rediss" : "redis", host.contains(":") ? "[" + host + "]" : host, port, database);
+        return "%s://%s:%d%s"
+                .formatted(
+                        tls ? "rediss" : "redis",
+                        host.contains(":") ? "[" + host + "]" : host,
+                        port,
+                        database.map(number -> "/" + number).orElse(""));
     }
 }

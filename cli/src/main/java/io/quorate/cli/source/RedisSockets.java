@@ -70,7 +70,7 @@ public final class RedisSockets implements JedisSocketFactory {
         return DefaultJedisClientConfig.builder()
                 .autoNegotiateProtocol(false)
                 .socketTimeoutMillis(TIMEOUT_MILLIS)
-                .database(address.database())
+                .database(address.database().orElse(0))
                 .user(address.user().isEmpty() ? null : address.user())
                 .password(address.password().isEmpty() ? null : address.password())
                 .build();

@@ -7,6 +7,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.FileFailure;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.transfer.ImportProgress.Position;
 import io.quorate.cli.transfer.RecordSource.Entry;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class BatchSource {
 
     private static final long MAX_EPOCH_SECONDS = 100_000_000_000L;
 
-    private final RecordSource source;
+    private final JoinedSource source;
     private final Bytes keyPrefix;
     private final boolean stopsAtMalformed;
     private final LongSupplier clockMillis;
@@ -51,8 +52,8 @@ final class BatchSource {
     private final CRC32C checksum = new CRC32C();
     private long number;
 
-    /** A record, with its location in the input. */
-    record Item(String location, KeyedRecord record) {}
+    /** A record, with its location in the input, and its elements if it is a collection. */
+    record Item(String location, KeyedRecord record, Optional<ElementSpool> elements) {}
 
     /**
      * One batch of records.
@@ -66,7 +67,7 @@ final class BatchSource {
 
     /** @param notes receives a warning for each invalid record that is skipped */
     BatchSource(RecordSource source, ImportOptions options, LongSupplier clockMillis, Consumer<String> notes) {
-        this.source = source;
+        this.source = new JoinedSource(source);
         this.keyPrefix = Bytes.utf8(options.keyPrefix());
         this.stopsAtMalformed = !options.skipMalformed() && !options.dryRun();
         this.clockMillis = clockMillis;
@@ -81,6 +82,7 @@ final class BatchSource {
                 return false;
             }
             advance(next.get().result());
+            discard(next.get().result());
         }
         return position().equals(place);
     }
@@ -96,13 +98,20 @@ final class BatchSource {
         }
         number++;
         addToChecksum(number);
-        if (result instanceof ParseResult.Parsed(KeyedRecord(Bytes key, Record record))) {
+        if (result instanceof ParseResult.Parsed(KeyedRecord(Bytes key, Record record), var elements)) {
             Value value = record.value();
             for (Bytes each : List.of(key, value.bytes(), Bytes.utf8(value.contentType()))) {
                 addToChecksum(each.length());
                 checksum.update(each.toArray());
             }
             addToChecksum(record.expiresMillis());
+            elements.ifPresent(spool -> spool.addTo(checksum));
+        }
+    }
+
+    private static void discard(ParseResult result) {
+        if (result instanceof ParseResult.Parsed parsed) {
+            parsed.elements().ifPresent(ElementSpool::close);
         }
     }
 
@@ -132,8 +141,9 @@ final class BatchSource {
                 return new Batch(items, skipped, position(), Optional.empty(), true);
             }
             Entry entry = next.get();
+            int before = items.size();
             switch (prefixed(rejectExpiryInSeconds(entry.result()))) {
-                case ParseResult.Blank _ -> {}
+                case ParseResult.Blank _, ParseResult.Part _ -> {}
                 case ParseResult.Fatal(String reason) -> {
                     return new Batch(items, skipped, position(), Optional.of(entry.location() + ": " + reason), true);
                 }
@@ -149,26 +159,30 @@ final class BatchSource {
                     notes.accept(line);
                     skipped = skipped.plus(ImportCounts.MALFORMED);
                 }
-                case ParseResult.Parsed(KeyedRecord record)
+                case ParseResult.Parsed(KeyedRecord record, var _)
                 when record.record().expiredAt(clockMillis.getAsLong()) -> skipped = skipped.plus(ImportCounts.EXPIRED);
-                case ParseResult.Parsed(KeyedRecord record) -> {
+                case ParseResult.Parsed(KeyedRecord record, Optional<ElementSpool> elements) -> {
                     bytes += record.key().length()
+                            + elements.map(ElementSpool::bytes).orElse(0L)
                             + record.record().value().bytes().length();
                     if (!items.isEmpty() && (bytes > MAX_BYTES || keys.contains(record.key()))) {
                         lookahead = next;
                         return new Batch(items, skipped, position(), Optional.empty(), false);
                     }
                     keys.add(record.key());
-                    items.add(new Item(entry.location(), record));
+                    items.add(new Item(entry.location(), record, elements));
                 }
             }
             advance(entry.result());
+            if (items.size() == before) {
+                discard(entry.result());
+            }
         }
         return new Batch(items, skipped, position(), Optional.empty(), false);
     }
 
     private static ParseResult rejectExpiryInSeconds(ParseResult result) {
-        return result instanceof ParseResult.Parsed(KeyedRecord(Bytes _, Record record))
+        return result instanceof ParseResult.Parsed(KeyedRecord(Bytes _, Record record), var _)
                         && record.expiresMillis() >= MIN_EPOCH_SECONDS
                         && record.expiresMillis() < MAX_EPOCH_SECONDS
                 ? new ParseResult.Malformed(
@@ -177,7 +191,7 @@ final class BatchSource {
     }
 
     private ParseResult prefixed(ParseResult result) {
-        if (keyPrefix.isEmpty() || !(result instanceof ParseResult.Parsed(KeyedRecord record))) {
+        if (keyPrefix.isEmpty() || !(result instanceof ParseResult.Parsed(KeyedRecord record, var elements))) {
             return result;
         }
         byte[] key = new byte[keyPrefix.length() + record.key().length()];
@@ -186,6 +200,6 @@ final class BatchSource {
         return key.length > Limits.MAX_KEY_BYTES
                 ? new ParseResult.Malformed(
                         "with its prefix the key has " + key.length + " bytes, more than " + Limits.MAX_KEY_BYTES)
-                : new ParseResult.Parsed(new KeyedRecord(Bytes.wrap(key), record.record()));
+                : new ParseResult.Parsed(new KeyedRecord(Bytes.wrap(key), record.record()), elements);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.server.files.Directories;
 import io.quorate.server.store.json.RecordDirectory;
 import java.io.IOException;
@@ -65,6 +66,16 @@ public final class DirectoryTarget implements ExportTarget {
     public long write(List<KeyedRecord> page) throws IOException {
         new RecordDirectory(export.part()).write(page);
         return 0;
+    }
+
+    @Override
+    public long write(KeyedRecord collection, ElementSpool elements) {
+        throw new IllegalStateException("a directory holds only strings");
+    }
+
+    @Override
+    public boolean holdsCollections() {
+        return false;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.collection.ElementSpool;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,6 +16,13 @@ public interface ExportTarget extends AutoCloseable {
 
     /** Writes a page, and returns the total length of the JSON Lines output, or 0 for a directory. */
     long write(List<KeyedRecord> page) throws IOException;
+
+    /** Like {@link #write(List)}, for one collection. Only if the target {@link #holdsCollections}. */
+    long write(KeyedRecord collection, ElementSpool elements) throws IOException;
+
+    default boolean holdsCollections() {
+        return true;
+    }
 
     /** Syncs the data written so far, and then saves the progress. */
     void saveProgress(ExportProgress progress) throws IOException;

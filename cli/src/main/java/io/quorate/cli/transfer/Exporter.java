@@ -1,26 +1,45 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.core.redis.transfer.StagingKeys;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.stream.Gatherers;
 
 /**
  * Exports all keys with a prefix, one page at a time. Progress is saved after every page, so that an interrupted export
- * can be resumed.
+ * can be resumed. If a collection has to be left out, the export writes the other keys, but is not finished.
  */
 public final class Exporter {
+    /** Each collection takes at least one request. */
+    private static final int CONCURRENT_COLLECTIONS = 4;
+
+    private static final int MAX_NAMED_KEYS = 5;
+
     private final LongConsumer progress;
+    private final List<String> omittedKeys = new ArrayList<>();
+    private long omitted;
     private long keys;
+    private long bytes;
 
     /** @param progress receives the number of keys written */
     public Exporter(LongConsumer progress) {
@@ -42,18 +61,84 @@ public final class Exporter {
             keys = done.keys();
             progress.accept(keys);
             PageResult.Page page = page(client, prefix, done.cursor());
-            List<KeyedRecord> records =
-                    page.items().stream().map(Exporter::record).toList();
+            write(client, page.items().stream().map(Exporter::record).toList(), target);
             String next = page.cursor().orElse("");
-            done = done.afterPage(next, records.size(), target.write(records), cluster);
+            done = done.afterPage(next, keys - done.keys(), bytes, cluster);
             more = !next.isEmpty();
-            if (more) {
+            // A resumed export must try the omitted collections again.
+            if (more && omitted == 0) {
                 target.saveProgress(done);
             }
         }
+        if (omitted > 0) {
+            throw new InvalidTransferException("The export is incomplete: it lacks " + omitted + " of the collections ("
+                    + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "") + "), because "
+                    + (target.holdsCollections()
+                            ? "they kept changing while they were read. Pause their writers, or use a backup."
+                            : "a directory holds only strings. Export to a file."));
+        }
         target.finish();
-        keys = done.keys();
         progress.accept(keys);
+    }
+
+    private void write(QuorateClient client, List<KeyedRecord> page, ExportTarget target)
+            throws RequestFailedException, IOException {
+        writeStrings(page.stream().filter(each -> !isCollection(each.record())).toList(), target);
+        List<Bytes> collections = page.stream()
+                .filter(each -> isCollection(each.record()) && !StagingKeys.matches(each.key()))
+                .map(KeyedRecord::key)
+                .toList();
+        if (!target.holdsCollections()) {
+            collections.forEach(this::omit);
+            return;
+        }
+        Iterator<CollectionRead> reads = collections.stream()
+                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, key -> CollectionRead.of(client, key)))
+                .iterator();
+        for (Bytes key : collections) {
+            switch (reads.next()) {
+                case CollectionRead.Complete(Record record, ElementSpool elements) -> {
+                    try (elements) {
+                        bytes = target.write(new KeyedRecord(key, record), elements);
+                        keys++;
+                    }
+                }
+                case CollectionRead.Gone _ -> {}
+                case CollectionRead.Failed(Refusal why)
+                when why.is(Problem.BAD_REQUEST) -> writeReplacement(client, key, target);
+                case CollectionRead.Changing _ -> omit(key);
+                case CollectionRead.Failed(Refusal why) -> throw RequestFailedException.of(why);
+            }
+        }
+    }
+
+    /** Exports the string that has replaced a listed collection, if there is one. */
+    private void writeReplacement(QuorateClient client, Bytes key, ExportTarget target)
+            throws RequestFailedException, IOException {
+        Optional<Record> current = switch (client.getRecords(List.of(key))) {
+            case RecordsResult.Records(List<Optional<Record>> records) -> records.getFirst();
+            case RecordsResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
+        };
+        if (current.filter(Exporter::isCollection).isPresent()) {
+            omit(key);
+        } else if (current.isPresent()) {
+            writeStrings(List.of(new KeyedRecord(key, current.get())), target);
+        }
+    }
+
+    private void writeStrings(List<KeyedRecord> strings, ExportTarget target) throws IOException {
+        bytes = target.write(strings);
+        keys += strings.size();
+    }
+
+    private static boolean isCollection(Record record) {
+        return CollectionSummary.of(record.value()).isPresent();
+    }
+
+    private void omit(Bytes key) {
+        if (++omitted <= MAX_NAMED_KEYS) {
+            omittedKeys.add(Printable.of(key.toString()));
+        }
     }
 
     /** Returns the number of keys written, including those written before a resume. */

@@ -1,8 +1,13 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisSockets;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.transfer.Elements;
+import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.server.store.json.RecordDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The input of an import. */
 public sealed interface ImportInput {
@@ -31,11 +37,12 @@ public sealed interface ImportInput {
      * A running Redis or Valkey server.
      *
      * @param asJson whether collections are imported as JSON
+     * @param allDatabases whether the databases 1 to 255 follow database 0, each under its prefix
      */
-    record Redis(RedisSockets server, boolean asJson) implements ImportInput {
+    record Redis(RedisSockets server, boolean asJson, boolean allDatabases) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
-            return new RedisSource(server, asJson);
+            return new RedisSource(server, asJson, allDatabases);
         }
     }
 
@@ -58,8 +65,13 @@ public sealed interface ImportInput {
         }
     }
 
-    /** Records supplied by the caller, for example from a backup. */
-    record Records(Iterator<KeyedRecord> records) implements ImportInput, RecordSource {
+    /**
+     * Stored records, for example from a backup.
+     *
+     * @param collections opens the record that was returned last; it is called again for each slice
+     */
+    record Records(Iterator<KeyedRecord> records, Function<KeyedRecord, StoredCollection> collections)
+            implements ImportInput, RecordSource {
         @Override
         public RecordSource open() {
             return this;
@@ -70,7 +82,24 @@ public sealed interface ImportInput {
             return Optional.of(records)
                     .filter(Iterator::hasNext)
                     .map(Iterator::next)
-                    .map(each -> new Entry("key " + each.key(), new ParseResult.Parsed(each)));
+                    .map(each -> new Entry("key " + each.key(), parse(each)));
+        }
+
+        private ParseResult parse(KeyedRecord stored) {
+            if (CollectionType.of(stored.record().value()).isEmpty()) {
+                return new ParseResult.Parsed(stored);
+            }
+            if (StagingKeys.matches(stored.key())) {
+                return new ParseResult.Blank();
+            }
+            ElementSpool elements = new ElementSpool();
+            long cursor = 0;
+            do {
+                Elements.Slice slice = Elements.read(collections.apply(stored), cursor, Elements.MAX_LIMIT);
+                slice.elements().forEach(elements::add);
+                cursor = slice.next();
+            } while (cursor != 0);
+            return ParseResult.of(stored, elements);
         }
 
         @Override

@@ -9,21 +9,26 @@ import io.quorate.api.Revision;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
 import io.quorate.client.BulkResult;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports records into a cluster. A {@link RecordSource} parses the input, a {@link BatchSource} groups the records,
@@ -39,8 +44,11 @@ public final class Importer {
     /** Enough for several full requests per partition. */
     private static final int BATCH_RECORDS = 7_000;
 
+    /** Each collection takes at least one request. */
+    private static final int CONCURRENT_COLLECTIONS = 16;
+
     private final ImportOptions options;
-    private final Function<List<Command>, List<BulkResult>> bulkWrite;
+    private final QuorateClient client;
     private final ClusterInfo cluster;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
@@ -62,13 +70,13 @@ public final class Importer {
      */
     public Importer(
             ImportOptions options,
-            Function<List<Command>, List<BulkResult>> bulkWrite,
+            QuorateClient client,
             ClusterInfo cluster,
             LongSupplier clockMillis,
             Consumer<String> notes,
             LongConsumer progress) {
         this.options = options;
-        this.bulkWrite = bulkWrite;
+        this.client = client;
         this.cluster = cluster;
         this.clockMillis = clockMillis;
         this.notes = notes;
@@ -103,6 +111,7 @@ public final class Importer {
                         done.counts(), ExitCode.USAGE, batch.malformed().map(Printable::of));
             }
             List<BulkResult> outcomes = outcomes(batch);
+            batch.items().forEach(item -> item.elements().ifPresent(ElementSpool::close));
             ImportProgress next = done.at(batch.after(), counts(batch, outcomes));
             Optional<Result> stopped = stopped(batch, outcomes, next.counts());
             if (stopped.isPresent()) {
@@ -135,11 +144,40 @@ public final class Importer {
         if (batch.items().isEmpty() || options.dryRun()) {
             return Collections.nCopies(batch.items().size(), new BulkResult.Applied(Revision.NONE));
         }
-        return bulkWrite.apply(
-                batch.items().stream().map(Item::record).map(this::put).toList());
+        List<Command> strings = batch.items().stream()
+                .filter(item -> item.elements().isEmpty())
+                .<Command>map(item -> put(item.record()))
+                .toList();
+        Iterator<BulkResult> ofStrings = client.bulkWrite(strings).iterator();
+        AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
+        Iterator<BulkResult> ofCollections = batch.items().stream()
+                .filter(item -> item.elements().isPresent())
+                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, item -> upload(item, failure)))
+                .toList()
+                .iterator();
+        return batch.items().stream()
+                .map(item -> (item.elements().isEmpty() ? ofStrings : ofCollections).next())
+                .toList();
     }
 
-    private Command put(KeyedRecord each) {
+    /** @param failure the first error that stops the import; later collections do not wait for the same error */
+    private BulkResult upload(Item item, AtomicReference<@Nullable Refusal> failure) {
+        Refusal earlier = failure.get();
+        if (earlier != null) {
+            return new BulkResult.NotApplied(earlier);
+        }
+        Command.Put put = put(item.record());
+        BulkResult result =
+                client.putCollection(put.key(), item.elements().orElseThrow(), put.condition(), put.lifetime());
+        if (result instanceof BulkResult.Unknown(String detail)) {
+            failure.set(Refusal.unreached(detail));
+        } else if (result instanceof BulkResult.NotApplied(Refusal why) && !ProblemBody.isInvalidRequest(why)) {
+            failure.set(why);
+        }
+        return result;
+    }
+
+    private Command.Put put(KeyedRecord each) {
         long expiresMillis = each.record().expiresMillis();
         Lifetime ttl = expiresMillis == Record.NEVER
                 ? Lifetime.FOREVER

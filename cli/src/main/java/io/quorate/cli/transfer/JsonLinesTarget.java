@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.server.files.Directories;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -48,6 +49,12 @@ public final class JsonLinesTarget implements ExportTarget {
     @Override
     public long write(List<KeyedRecord> page) throws IOException {
         bytes += RecordLine.write(page, new BufferedOutputStream(Channels.newOutputStream(opened()), 1 << 16));
+        return bytes;
+    }
+
+    @Override
+    public long write(KeyedRecord collection, ElementSpool elements) throws IOException {
+        bytes += RecordLine.write(collection, elements, Channels.newOutputStream(opened()));
         return bytes;
     }
 

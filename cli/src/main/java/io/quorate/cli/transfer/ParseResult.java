@@ -1,11 +1,15 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.cli.collection.ElementSpool;
+import java.util.List;
+import java.util.Optional;
 
 /** The result of parsing one entry of an import: a line, a file or a Redis key. */
 public sealed interface ParseResult {
@@ -19,7 +23,31 @@ public sealed interface ParseResult {
                 : new Parsed(new KeyedRecord(Bytes.wrap(key), new Record(value, Revision.NONE, 0, expiresMillis, "")));
     }
 
-    record Parsed(KeyedRecord record) implements ParseResult {}
+    /** Returns a collection with the key, revision and expiry time of a record. */
+    static ParseResult of(KeyedRecord keyed, ElementSpool elements) {
+        Record record = new Record(
+                elements.summary().toValue(),
+                keyed.record().revision(),
+                0,
+                keyed.record().expiresMillis(),
+                "");
+        return new Parsed(new KeyedRecord(keyed.key(), record), Optional.of(elements));
+    }
+
+    /** @param elements those of a collection, whose summary is the record's value; the reader closes them */
+    record Parsed(KeyedRecord record, Optional<ElementSpool> elements) implements ParseResult {
+        Parsed(KeyedRecord record) {
+            this(record, Optional.empty());
+        }
+    }
+
+    /**
+     * One line of a collection.
+     *
+     * @param record the same in all parts
+     * @param number from 0
+     */
+    record Part(KeyedRecord record, List<Element> elements, long number, boolean hasMore) implements ParseResult {}
 
     /** An entry without a record, such as an empty line. */
     record Blank() implements ParseResult {}

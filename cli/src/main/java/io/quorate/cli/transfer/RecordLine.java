@@ -1,6 +1,9 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
+import io.quorate.api.Element;
+import io.quorate.api.ElementJson;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
@@ -8,6 +11,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.cli.BytesMember;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
 import java.io.IOException;
@@ -20,11 +24,15 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Encodes and decodes a record as a JSON object with the members {@code key} or {@code keyBase64}, {@code value} or
  * {@code valueBase64}, {@code contentType} (for raw values), {@code revision}, and {@code expiresMillis} (for keys with
  * a TTL).
+ *
+ * <p>A collection has {@code type} and {@code elements} instead of a value; releases before 0.3.0 reject these members. A
+ * large one takes several lines, with {@code part} counting from 0 and {@code more} on all but the last.
  */
 final class RecordLine {
     /** The maximum line length: every byte of the largest key and value may be a six-character escape. */
@@ -34,6 +42,9 @@ final class RecordLine {
 
     static final Set<String> MEMBERS =
             Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
+    private static final Set<String> COLLECTION_MEMBERS =
+            Set.of("key", "keyBase64", "type", "revision", "expiresMillis", "part", "more", "elements");
+
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private RecordLine() {}
@@ -59,13 +70,38 @@ final class RecordLine {
     /** Returns the record as a line, including the newline. */
     static byte[] of(KeyedRecord keyed) {
         ObjectNode line = MAPPER.createObjectNode();
-        Record record = keyed.record();
         put(line, "key", keyed.key());
-        putValue(line, record.value());
+        putValue(line, keyed.record().value());
+        putVersion(line, keyed.record());
+        return text(line);
+    }
+
+    /** Writes the lines of a collection, and returns the number of bytes written. */
+    static long write(KeyedRecord keyed, ElementSpool elements, OutputStream out) throws IOException {
+        long bytes = 0;
+        for (int part = 0; part < elements.chunks(); part++) {
+            ObjectNode line = MAPPER.createObjectNode();
+            put(line, "key", keyed.key());
+            putVersion(line.put("type", elements.summary().type()), keyed.record());
+            if (elements.chunks() > 1) {
+                line.put("part", part).put("more", part < elements.chunks() - 1);
+            }
+            byte[] text = text(line.putRawValue("elements", new RawValue(ElementJson.write(elements.chunk(part)))));
+            out.write(text);
+            bytes += text.length;
+        }
+        out.flush();
+        return bytes;
+    }
+
+    private static void putVersion(ObjectNode line, Record record) {
         line.put("revision", record.revision().toString());
         if (record.expiresMillis() != Record.NEVER) {
             line.put("expiresMillis", record.expiresMillis());
         }
+    }
+
+    private static byte[] text(ObjectNode line) {
         return (MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -101,33 +137,54 @@ final class RecordLine {
 
     static ParseResult read(JsonNode object) {
         try {
-            return new ParseResult.Parsed(record(object));
+            return object.has("elements")
+                    ? part(given(object, COLLECTION_MEMBERS))
+                    : new ParseResult.Parsed(record(given(object, MEMBERS), Optional.empty()));
         } catch (InvalidRecordException invalid) {
             return new ParseResult.Malformed(String.valueOf(invalid.getMessage()));
         }
     }
 
-    private static KeyedRecord record(JsonNode object) throws InvalidRecordException {
+    private static JsonNode given(JsonNode object, Set<String> members) throws InvalidRecordException {
         if (!object.isObject()) {
             throw new InvalidRecordException("not a JSON object" + EXAMPLE);
         }
         Optional<String> unknown = object.propertyNames().stream()
-                .filter(name -> !MEMBERS.contains(name))
+                .filter(name -> !members.contains(name))
                 .findFirst();
         if (unknown.isPresent()) {
             throw new InvalidRecordException("unknown member '" + unknown.get() + "'" + EXAMPLE);
         }
         // Scripts write null for absent members. A null value has already been converted to the text "null".
         ObjectNode given = MAPPER.createObjectNode().setAll((ObjectNode) object);
-        return givenRecord(given.removeNulls());
+        return given.removeNulls();
     }
 
-    private static KeyedRecord givenRecord(JsonNode object) throws InvalidRecordException {
+    private static ParseResult part(JsonNode object) throws InvalidRecordException {
+        String type = object.path("type").stringValue("");
+        List<Element> elements = ElementJson.read(MAPPER.treeToValue(object.path("elements"), Object.class))
+                .filter(all -> !all.isEmpty()
+                        && all.stream().allMatch(each -> each.kind().type().equals(type)))
+                .orElseThrow(
+                        () -> new InvalidRecordException(
+                                "type must be hash, list, set, zset or stream, and elements must be one or more of its elements"));
+        JsonNode part = object.path("part");
+        JsonNode more = object.path("more");
+        if ((object.has("part") || object.has("more"))
+                && !(part.isIntegralNumber() && part.canConvertToInt() && more.isBoolean())) {
+            throw new InvalidRecordException("part must be an integer, and go together with more: true or false");
+        }
+        KeyedRecord record = record(object, Optional.of(new CollectionSummary(type, 0).toValue()));
+        return new ParseResult.Part(record, elements, part.intValue(0), more.booleanValue(false));
+    }
+
+    private static KeyedRecord record(JsonNode object, Optional<Value> summary) throws InvalidRecordException {
         Bytes key = bytes(object, "key");
         if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
             throw new InvalidRecordException("a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes");
         }
-        return new KeyedRecord(key, new Record(value(object), revision(object), 0, expiresMillis(object), ""));
+        Value value = summary.isPresent() ? summary.get() : value(object);
+        return new KeyedRecord(key, new Record(value, revision(object), 0, expiresMillis(object), ""));
     }
 
     /** A value that is not a string is stored as its JSON text, as in a {@code PUT}. A key must be a string. */

@@ -3,7 +3,11 @@ package io.quorate.cli.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.source.RedisCollections;
 import io.quorate.cli.source.RedisSockets;
+import io.quorate.core.redis.Databases;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the keys of one database of a running Redis or Valkey server, without modifying it. Not thread-safe. */
+/** Reads the keys of a running Redis or Valkey server, without modifying it. Not thread-safe. */
 final class RedisSource implements RecordSource {
     private static final int PAGE_KEYS = 500;
 
@@ -45,18 +49,25 @@ final class RedisSource implements RecordSource {
     private final boolean asJson;
     private final RedisSockets server;
     private final List<String> warnings;
+    private final boolean allDatabases;
+    private final Deque<Integer> laterDatabases = new ArrayDeque<>();
     private final Deque<byte[]> page = new ArrayDeque<>();
     private byte[] cursor = ScanParams.SCAN_POINTER_START_BINARY;
+
+    /** The database under whose prefix the keys are stored. */
+    private int destination;
+
     private boolean lastPage;
     private long fetchedMillis;
 
-    RedisSource(RedisSockets server, boolean asJson) throws IOException {
+    RedisSource(RedisSockets server, boolean asJson, boolean allDatabases) throws IOException {
+        this.allDatabases = allDatabases;
         this.server = server;
         this.asJson = asJson;
         try {
             this.redis = new Jedis(server, server.config());
             this.values = new Connection(server, server.config());
-            this.warnings = incompleteSourceWarnings();
+            this.warnings = new ArrayList<>(inspectServer());
         } catch (JedisException e) {
             throw server.withAdvice(e);
         }
@@ -68,10 +79,36 @@ final class RedisSource implements RecordSource {
             while (page.isEmpty() && !lastPage) {
                 fetchPage();
             }
-            return Optional.ofNullable(page.poll()).map(key -> new Entry("key " + Bytes.wrap(key), readValue(key)));
+            if (page.isEmpty()) {
+                return Optional.ofNullable(laterDatabases.poll())
+                        .map(database -> new Entry("database " + database, select(database)));
+            }
+            byte[] key = page.remove();
+            return Optional.of(new Entry("key " + Bytes.wrap(stored(key)), readValue(key)));
         } catch (JedisException e) {
             throw server.withAdvice(e);
         }
+    }
+
+    /** Moves on to another database, and returns its marker. */
+    private ParseResult select(int database) {
+        try {
+            redis.select(database);
+        } catch (JedisDataException denied) {
+            warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
+            return new ParseResult.Blank();
+        }
+        values.select(database);
+        destination = database;
+        lastPage = false;
+        return ParseResult.of(Databases.prefix(database).toArray(), Databases.MARKER, Record.NEVER);
+    }
+
+    private byte[] stored(byte[] key) {
+        // With the prefix, the empty key would replace the marker.
+        return key.length == 0
+                ? key
+                : Databases.stored(destination, Bytes.wrap(key)).toArray();
     }
 
     private void fetchPage() {
@@ -93,7 +130,7 @@ final class RedisSource implements RecordSource {
             byte[] value = values.getBinaryBulkReply();
             return value == null
                     ? new ParseResult.Blank()
-                    : ParseResult.of(key, Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
+                    : ParseResult.of(stored(key), Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
         } catch (JedisDataException error) {
             if (!String.valueOf(error.getMessage()).startsWith("WRONGTYPE")) {
                 throw error;
@@ -103,14 +140,31 @@ final class RedisSource implements RecordSource {
     }
 
     private ParseResult collection(byte[] key, long expiresMillis) {
-        String type = redis.type(key);
-        if (type.equals("none")) {
-            return new ParseResult.Blank();
+        for (int attempt = 0; attempt < CollectionRead.MAX_ATTEMPTS; attempt++) {
+            String type = redis.type(key);
+            if (type.equals("none")) {
+                return new ParseResult.Blank();
+            }
+            if (!RedisCollections.TYPES.contains(type)) {
+                return new ParseResult.Unsupported("its type " + type + " cannot be imported");
+            }
+            if (asJson && !type.equals("stream")) {
+                return json(key, type, expiresMillis);
+            }
+            ParseResult named = ParseResult.of(stored(key), Value.json(""), expiresMillis);
+            if (!(named instanceof ParseResult.Parsed parsed)) {
+                return named;
+            }
+            ElementSpool elements = new ElementSpool();
+            if (new RedisCollections(redis, key, elements).read(type) && !elements.isEmpty()) {
+                return ParseResult.of(parsed.record(), elements);
+            }
+            elements.close();
         }
-        if (!asJson || !List.of("hash", "list", "set", "zset").contains(type)) {
-            return new ParseResult.Unsupported(
-                    "it is a " + type + ", not a string; --as-json imports hashes, lists, sets and sorted sets");
-        }
+        return new ParseResult.Unsupported("it kept changing while it was read; pause its writers");
+    }
+
+    private ParseResult json(byte[] key, String type, long expiresMillis) {
         ObjectNode object = MAPPER.createObjectNode();
         ArrayNode array = MAPPER.createArrayNode();
         try {
@@ -139,8 +193,8 @@ final class RedisSource implements RecordSource {
         return warnings;
     }
 
-    /** Returns warnings about keys that the import cannot see: other shards, other databases, or a stale replica. */
-    private List<String> incompleteSourceWarnings() {
+    /** Finds the databases, and returns warnings about keys that the import cannot see: other shards, other databases, or a stale replica. */
+    private List<String> inspectServer() {
         List<String> info;
         try {
             info = redis.info().lines().toList();
@@ -158,10 +212,14 @@ final class RedisSource implements RecordSource {
                 warnings.add(ONE_SHARD);
             } else if (line.equals("master_link_status:down")) {
                 warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
-            } else if (line.matches("db\\d+:.*")
-                    && !line.startsWith("db" + server.address().database() + ":")) {
-                warnings.add("Database %1$s also has keys. To import them, end the address with /%1$s."
-                        .formatted(line.substring(2, line.indexOf(':'))));
+            } else if (line.matches("db\\d{1,9}:.*")) {
+                int database = Integer.parseInt(line.substring(2, line.indexOf(':')));
+                if (allDatabases && database > 0 && database < Databases.COUNT) {
+                    laterDatabases.add(database);
+                } else if (database != server.address().database().orElse(0)) {
+                    warnings.add("Database %1$s also has keys. To import them, end the address with /%1$s."
+                            .formatted(database));
+                }
             }
         }
         return warnings;

@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.collection.ElementSpool;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,6 +27,12 @@ public final class StreamTarget implements ExportTarget {
     @Override
     public long write(List<KeyedRecord> page) throws IOException {
         bytes += RecordLine.write(page, out);
+        return bytes;
+    }
+
+    @Override
+    public long write(KeyedRecord collection, ElementSpool elements) throws IOException {
+        bytes += RecordLine.write(collection, elements, out);
         return bytes;
     }
 

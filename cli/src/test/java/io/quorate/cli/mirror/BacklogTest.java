@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The lag of a mirror is 0 only when nothing can be missing. */
@@ -27,6 +28,35 @@ class BacklogTest {
         assertThat(backlog.lagMillis()).isEqualTo(1_000);
         millis.set(9_000);
         assertThat(backlog.lagMillis()).as("since a silent watch was heard").isEqualTo(9_000);
+    }
+
+    @Test
+    void aCollectionCountsAsLagUntilItHasBeenCheckedAfterItsCopy() throws InterruptedException {
+        Bytes key = Bytes.utf8("queue");
+        Stream.of(Side.values()).forEach(side -> backlog.onWatchEvent(side, Optional.empty()));
+        backlog.take(1);
+        backlog.addCollection(key);
+        millis.set(2_000);
+        backlog.onWatchEvent(Side.FROM, Optional.of(key));
+        assertThat(backlog.withoutCollections(backlog.take(1).keys())).isEmpty();
+        assertThat(backlog.lagMillis()).isEqualTo(2_000);
+        backlog.finishCollection(backlog.takeCollection(), true);
+        assertThat(backlog.withoutCollections(backlog.take(1).keys())).containsExactly(key);
+    }
+
+    @Test
+    void aBusyCollectionPausesInProportionToItsCopyWhileOthersAreCopied() {
+        Bytes busy = Bytes.utf8("busy");
+        Bytes other = Bytes.utf8("other");
+        CollectionSchedule schedule = new CollectionSchedule();
+        schedule.add(busy, 0, 0);
+        assertThat(schedule.start(0)).contains(busy);
+        schedule.finish(busy, true, 500);
+        schedule.add(busy, 600, 600);
+        schedule.add(other, 700, 700);
+        assertThat(schedule.start(700)).contains(other);
+        assertThat(schedule.start(4_999)).isEmpty();
+        assertThat(schedule.start(5_000)).contains(busy);
     }
 
     @Test

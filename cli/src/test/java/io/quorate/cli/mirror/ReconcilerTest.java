@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
+import io.quorate.api.Element;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ElementSpool;
 import io.quorate.client.ListedKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +47,7 @@ class ReconcilerTest {
 
     private final Memory from = new Memory();
     private final Memory to = new Memory();
+    private final List<Bytes> stale = new ArrayList<>();
     private LedgerV1 ledger;
     private long clock;
 
@@ -97,6 +103,17 @@ class ReconcilerTest {
         }
 
         @Override
+        public CollectionRead readCollection(Bytes key) {
+            return at(key).<CollectionRead>map(record -> new CollectionRead.Complete(record, new ElementSpool()))
+                    .orElse(new CollectionRead.Gone());
+        }
+
+        @Override
+        public Optional<Revision> writeCollection(Copy copy, Iterable<Element> elements) throws RequestFailedException {
+            return write(List.of(copy)).getFirst();
+        }
+
+        @Override
         public long aheadMillis() {
             return aheadMillis;
         }
@@ -134,7 +151,7 @@ class ReconcilerTest {
         }
         try {
             return new Reconciler(from, to, ledger, bothWays, () -> clock)
-                            .reconcile(List.copyOf(differing))
+                            .reconcile(List.copyOf(differing), stale::add)
                             .isEmpty()
                     && differing.isEmpty();
         } catch (RequestFailedException lost) {
@@ -279,8 +296,48 @@ class ReconcilerTest {
                 .isEqualTo("rwx------");
     }
 
+    private static void storeCollection(Memory site) {
+        site.store(KEY, Optional.of(new CollectionSummary("list", 1).toValue()), Record.NEVER);
+    }
+
+    private void copyCollection() throws RequestFailedException {
+        new Reconciler(from, to, ledger, false, () -> clock).copyCollection(KEY);
+    }
+
+    @Test
+    void aCollectionIsStaleAfterAChangeOnEitherSideAlthoughItsSummaryIsEqual() throws RequestFailedException {
+        for (Memory changed : List.of(from, from, to)) {
+            storeCollection(changed);
+            reconcile(false);
+            copyCollection();
+            reconcile(false);
+            assertThat(stale).containsExactly(KEY);
+            stale.clear();
+        }
+    }
+
+    @Test
+    void aCopyOfACollectionIsDeletedEvenIfItsResponseWasLost() throws RequestFailedException {
+        storeCollection(from);
+        to.losesAnswers = true;
+        assertThatThrownBy(this::copyCollection).isInstanceOf(RequestFailedException.class);
+        to.losesAnswers = false;
+        from.set(KEY, "");
+        reconcile(false);
+        assertThat(to.records).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTwoWayMirrorLeavesACollectionOnEitherSideAlone(boolean isAtSource) {
+        storeCollection(isAtSource ? from : to);
+        (isAtSource ? to : from).set(KEY, "later");
+        assertThatThrownBy(() -> reconcile(true)).hasMessageContaining("two-way mirror cannot");
+        assertThat(from.text(KEY)).isNotEqualTo(to.text(KEY));
+    }
+
     private void reconcile(boolean bothWays) throws RequestFailedException {
-        new Reconciler(from, to, ledger, bothWays, () -> clock).reconcile(List.of(KEY));
+        new Reconciler(from, to, ledger, bothWays, () -> clock).reconcile(List.of(KEY), stale::add);
     }
 
     private void reopen(Path state) throws CommandFailedException {

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RedisAddressTest {
     @ParameterizedTest
     @CsvSource({
-        "redis://shop_cache_1, redis://shop_cache_1:6379/0, '', ''",
-        "VALKEYS://secret@[::1]:7000/, rediss://[::1]:7000/0, '', secret",
+        "redis://shop_cache_1, redis://shop_cache_1:6379, '', ''",
+        "VALKEYS://secret@[::1]:7000/, rediss://[::1]:7000, '', secret",
         "redis://a%3Ab:c+d%40:e@host?db=4, redis://host:6379/4, a:b, c+d@:e",
         "redis://:secret@host/4?db=4, redis://host:6379/4, '', secret"
     })
@@ -28,7 +28,7 @@ class RedisAddressTest {
     @Test
     void aSingleWordIsTheUserIfThePasswordIsGivenElsewhere() throws CommandFailedException {
         assertThat(RedisAddress.parse("redis://reader@host", Optional.of("secret")))
-                .isEqualTo(new RedisAddress(false, "host", 6_379, 0, "reader", "secret"));
+                .isEqualTo(new RedisAddress(false, "host", 6_379, Optional.empty(), "reader", "secret"));
     }
 
     @ParameterizedTest

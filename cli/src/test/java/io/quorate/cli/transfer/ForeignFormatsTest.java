@@ -22,7 +22,7 @@ class ForeignFormatsTest {
         try (RecordSource source = input.open()) {
             for (var next = source.next(); next.isPresent(); next = source.next()) {
                 switch (next.get().result()) {
-                    case ParseResult.Parsed(KeyedRecord each) ->
+                    case ParseResult.Parsed(KeyedRecord each, var _) ->
                         found.add(each.key().asUtf8().orElseThrow() + "="
                                 + each.record().value().bytes().asUtf8().orElseThrow());
                     case ParseResult.Blank _ -> {}

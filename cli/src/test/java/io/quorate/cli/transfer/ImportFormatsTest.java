@@ -44,12 +44,7 @@ class ImportFormatsTest {
 
     private Result read(ImportOptions plan, ImportInput input) throws IOException, InvalidTransferException {
         return new Importer(
-                        plan,
-                        cluster.client::bulkWrite,
-                        ClusterInfo.UNKNOWN,
-                        () -> FakeCluster.NOW_MILLIS,
-                        notes::add,
-                        keys -> {})
+                        plan, cluster.client, ClusterInfo.UNKNOWN, () -> FakeCluster.NOW_MILLIS, notes::add, keys -> {})
                 .run(input);
     }
 

@@ -53,8 +53,7 @@ class ImporterTest {
     }
 
     private Result read(ImportOptions plan, ImportInput input) throws IOException, InvalidTransferException {
-        return new Importer(
-                        plan, cluster.client::bulkWrite, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
+        return new Importer(plan, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
                 .run(input);
     }
 
@@ -340,7 +339,7 @@ class ImporterTest {
         cluster.tooLarge = body -> body.contains("k0071") || body.contains("k0072");
         Files.writeString(file, String.join("\n", lines));
         Result ending = new Importer(
-                        PLAN, cluster.client::bulkWrite, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
+                        PLAN, cluster.client, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
                 .run(new ImportInput.File(file, Quotes.AUTO));
         ended(
                 ending,

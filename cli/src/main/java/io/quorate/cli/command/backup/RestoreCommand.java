@@ -125,7 +125,7 @@ public final class RestoreCommand extends RemoteCommand {
         ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
         Importer run = new Importer(
                 new ImportOptions(keyPrefix, !overwrite, false, false, false),
-                client::bulkWrite,
+                client,
                 cluster,
                 System::currentTimeMillis,
                 out::note,
@@ -134,7 +134,7 @@ public final class RestoreCommand extends RemoteCommand {
         try {
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
-                    return run.run(new ImportInput.Records(replay.records()));
+                    return run.run(new ImportInput.Records(replay.records(), replay::open));
                 } catch (IOException | InvalidTransferException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         description = {
             "Imports an export, or a data directory of STORAGE=json or of Quorate's Python prototype: values,"
                     + " content types and remaining TTLs.",
-            "FILE may also be redis://HOST:PORT/DATABASE, a CSV file, or the output of 'etcdctl get -w"
+            "FILE may also be redis://HOST:PORT[/DATABASE], a CSV file, or the output of 'etcdctl get -w"
                     + " json' or 'consul kv export'.",
             "The import is not atomic: records written before a failure stay written. Running it again"
                     + " is safe and writes the same values."
@@ -63,7 +63,7 @@ public final class ImportCommand extends RemoteCommand {
 
     @Option(
             names = "--as-json",
-            description = "Stores Redis hashes, lists, sets and sorted sets as JSON. Default: rejects them.")
+            description = "Stores Redis hashes, lists, sets and sorted sets as JSON strings. Default: as collections.")
     private boolean asJson;
 
     @Option(
@@ -108,7 +108,7 @@ public final class ImportCommand extends RemoteCommand {
         Importer run;
         Importer.Result result;
         try (QuorateClient client = BulkClient.open(cluster, out)) {
-            run = new Importer(options, client::bulkWrite, target, System::currentTimeMillis, out::note, meter);
+            run = new Importer(options, client, target, System::currentTimeMillis, out::note, meter);
             result = run.run(input);
         } catch (InvalidTransferException invalid) {
             throw CommandFailedException.usage(String.valueOf(invalid.getMessage()));
@@ -141,7 +141,8 @@ public final class ImportCommand extends RemoteCommand {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
         if (redis.isPresent()) {
-            return new ImportInput.Redis(sockets(redis.get()), asJson);
+            return new ImportInput.Redis(
+                    sockets(redis.get()), asJson, redis.get().database().isEmpty() && keyPrefix.isEmpty() && !asJson);
         }
         if (location.isStandardStream()) {
             return new ImportInput.StandardInput(System.in, quotes);

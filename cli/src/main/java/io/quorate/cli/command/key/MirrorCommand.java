@@ -71,7 +71,8 @@ public final class MirrorCommand extends RemoteCommand {
 
     @Option(
             names = "--both-ways",
-            description = "Replicates in both directions. If both clusters change a key, the last write wins.")
+            description = "Replicates in both directions. If both clusters change a key, the last write wins."
+                    + " Stops at a Redis collection.")
     private boolean bothWays;
 
     @Option(

@@ -1,0 +1,79 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/**
+ * Decides when each changed collection is copied. A copy transfers all elements, so it is followed by a pause in which
+ * further changes accumulate. Not thread-safe.
+ */
+final class CollectionSchedule {
+    static final long MIN_PAUSE_MILLIS = 1_000;
+    static final long MAX_PAUSE_MILLIS = 60_000;
+
+    /** The pause as a multiple of the copy's duration. */
+    static final int PAUSE_FACTOR = 9;
+
+    private record Turn(Bytes key, long dueMillis) {}
+
+    /** The keys that wait or are being copied, with the time since which they differ. */
+    private final Map<Bytes, Long> stale = new HashMap<>();
+
+    /** The keys that are in {@link #turns} or are being copied, with the time at which the copy began. */
+    private final Map<Bytes, Long> known = new HashMap<>();
+
+    private final Queue<Turn> turns = new PriorityQueue<>(Comparator.comparingLong(Turn::dueMillis));
+
+    void add(Bytes key, long sinceMillis, long nowMillis) {
+        stale.putIfAbsent(key, sinceMillis);
+        if (known.putIfAbsent(key, nowMillis) == null) {
+            turns.add(new Turn(key, nowMillis));
+        }
+    }
+
+    boolean isStale(Bytes key) {
+        return stale.containsKey(key);
+    }
+
+    int size() {
+        return stale.size();
+    }
+
+    /** Returns {@link Long#MAX_VALUE} if no key is stale. */
+    long oldestMillis() {
+        return stale.values().stream().reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** Returns a key whose copy is due. */
+    Optional<Bytes> start(long nowMillis) {
+        while (!turns.isEmpty() && turns.element().dueMillis() <= nowMillis) {
+            Bytes key = turns.remove().key();
+            if (stale.containsKey(key)) {
+                known.put(key, nowMillis);
+                return Optional.of(key);
+            }
+            known.remove(key);
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Begins the pause after a copy, and returns the time at which the copy began.
+     *
+     * @param isDone false if the key is still stale
+     */
+    long finish(Bytes key, boolean isDone, long nowMillis) {
+        long startMillis = known.getOrDefault(key, nowMillis);
+        long pauseMillis = Math.clamp((nowMillis - startMillis) * PAUSE_FACTOR, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+        turns.add(new Turn(key, nowMillis + pauseMillis));
+        if (isDone) {
+            stale.remove(key);
+        }
+        return startMillis;
+    }
+}
