@@ -23,7 +23,7 @@ export function Elements({ name }) {
   const hasPages = trail.length > 1 || page?.cursor;
   return html`<div class="elements">
     ${problem && html`<${Failure} problem=${problem} />`}
-    ${count > 0 && html`<${Table} rows=${page.elements} />`}
+    ${count > 0 && html`<${Tables} page=${page.elements} />`}
     ${page && revision && page.revision !== revision &&
     html`<p class="hint">The collection has changed since the previous page, so elements may be skipped or repeated.</p>`}
     ${hasPages &&
@@ -36,20 +36,29 @@ export function Elements({ name }) {
 }
 
 /**
- * A stream has several kinds of elements, so a row of headings precedes each change of kind.
+ * A stream has several kinds of elements, so each change of kind starts a new table.
  *
- * @param {{ rows: Element[] }} properties
+ * @param {{ page: Element[] }} properties
  */
-function Table({ rows }) {
-  const headings = rows.map((row) => Object.keys(row).map((name) => name.replace(/Base64$/, "")));
+function Tables({ page }) {
+  /** @type {{ names: string[], rows: Element[] }[]} */
+  const tables = [];
+  for (const element of page) {
+    const names = Object.keys(element).map((name) => name.replace(/Base64$/, ""));
+    if (String(names) !== String(tables.at(-1)?.names)) {
+      tables.push({ names, rows: [] });
+    }
+    tables.at(-1)?.rows.push(element);
+  }
   return html`<div class="value" tabindex="0" role="group" aria-label="Elements">
-    <table>
-      ${rows.map((row, at) => [
-        String(headings[at]) !== String(headings[at - 1]) &&
-          html`<tr>${headings[at].map((name) => html`<th scope="col">${name}</th>`)}</tr>`,
-        html`<tr>${headings[at].map((name) => html`<td class="mono"><${Text} text=${textOf(row, name)} lines=${name === "fields"} /></td>`)}</tr>`,
-      ])}
-    </table>
+    ${tables.map(({ names, rows }) => html`<table>
+      <thead><tr>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <tbody>
+        ${rows.map((row) => html`<tr>
+          ${names.map((name) => html`<td class="mono"><${Text} text=${textOf(row, name)} lines=${name === "fields"} /></td>`)}
+        </tr>`)}
+      </tbody>
+    </table>`)}
   </div>`;
 }
 
