@@ -11,9 +11,15 @@ import java.util.stream.Collectors;
  * @param gapsMillis the gaps between restorable time ranges
  * @param restored the times of the restore points that were tested
  * @param keysChecked the total over all restores, including absent keys
+ * @param collectionsChecked the total over all restores of the keys that were compared with a model of collections
  */
 record BackupReport(
-        Percentiles lag, long restorablePercent, List<Long> gapsMillis, List<String> restored, long keysChecked) {
+        Percentiles lag,
+        long restorablePercent,
+        List<Long> gapsMillis,
+        List<String> restored,
+        long keysChecked,
+        long collectionsChecked) {
     List<String> lines() {
         String gaps =
                 gapsMillis.stream().map(gap -> "%.1f s".formatted(gap / 1e3)).collect(Collectors.joining(", "));
@@ -25,6 +31,7 @@ record BackupReport(
                                 lag.maxMillis(),
                                 restorablePercent,
                                 gaps.isEmpty() ? "none" : gaps),
-                "restores: %d, added to the history as %d reads".formatted(restored.size(), keysChecked));
+                "restores: %d, added to the history as %d reads; %d collections compared"
+                        .formatted(restored.size(), keysChecked, collectionsChecked));
     }
 }

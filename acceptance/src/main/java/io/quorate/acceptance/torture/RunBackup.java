@@ -1,15 +1,19 @@
 package io.quorate.acceptance.torture;
 
+import io.quorate.acceptance.torture.client.CollectionClients;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.RestoredState;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.fault.FaultScheduler;
+import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.Pause;
 import io.quorate.cli.command.backup.RestoreDrill;
+import io.quorate.client.ListOptions;
+import io.quorate.client.QuorateClient;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
@@ -42,6 +46,7 @@ final class RunBackup {
     private final RunPlan plan;
     private final String target;
     private final ControllerView view;
+    private final CollectionClients collections;
     private final Violations violations;
     private final Queue<Long> lagsMillis = new ConcurrentLinkedQueue<>();
 
@@ -58,11 +63,13 @@ final class RunBackup {
     private volatile boolean stopped;
     private long fromMillis;
     private long toMillis;
+    private long collectionsChecked;
 
-    RunBackup(RunPlan plan, ControllerView view, Violations violations) {
+    RunBackup(RunPlan plan, ControllerView view, CollectionClients collections, Violations violations) {
         this.plan = plan;
         this.target = plan.backupTarget().toString();
         this.view = view;
+        this.collections = collections;
         this.violations = violations;
     }
 
@@ -138,7 +145,8 @@ final class RunBackup {
                 violations.violation(point.time() + " cannot be restored: " + e.getMessage());
             }
         }
-        return new BackupReport(Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked);
+        return new BackupReport(
+                Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked, collectionsChecked);
     }
 
     /** Samples the write period evenly and returns the times that can be restored. */
@@ -166,16 +174,19 @@ final class RunBackup {
     private RestoredState restore(RestorePoints.Restorable point)
             throws CommandFailedException, InvalidSettingsException {
         Map<String, Result.ReadValue> served = new TreeMap<>();
-        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, point)) {
-            drill.list(each -> served.put(
-                    each.key().asUtf8().orElseThrow(),
-                    new Result.ReadValue(each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
+        String name = "restore to " + point.time();
+        long startNanos = beforeOriginNanos + nanosSinceOrigin(point.point().startedMillis());
+        long endNanos = afterOriginNanos + nanosSinceOrigin(point.point().endedMillis());
+        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, point);
+                QuorateClient client = drill.client()) {
+            client.list(ListOptions.of(Bytes.EMPTY).withValues())
+                    .forEach(each -> served.put(
+                            each.key().asUtf8().orElseThrow(),
+                            new Result.ReadValue(
+                                    each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
+            collectionsChecked += collections.check(name, client, startNanos, endNanos);
         }
-        return new RestoredState(
-                "restore to " + point.time(),
-                beforeOriginNanos + nanosSinceOrigin(point.point().startedMillis()),
-                afterOriginNanos + nanosSinceOrigin(point.point().endedMillis()),
-                served);
+        return new RestoredState(name, startNanos, endNanos, served);
     }
 
     private long nanosSinceOrigin(long wallMillis) {

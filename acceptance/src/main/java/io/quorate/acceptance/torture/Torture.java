@@ -7,7 +7,7 @@ import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.client.KvClient;
-import io.quorate.acceptance.torture.client.ScriptCounters;
+import io.quorate.acceptance.torture.client.RedisWorkloads;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
@@ -71,7 +71,7 @@ final class Torture {
         TorturedCluster cluster = environment.cluster();
         Availability availability = new Availability(RunPlan.PARTITIONS);
         HistoryRecorder recorder = new HistoryRecorder(plan.history());
-        ScriptCounters counters = new ScriptCounters(cluster, violations);
+        RedisWorkloads redis = new RedisWorkloads(cluster, violations);
         StallDetector stalls = StallDetector.start();
         FaultScheduler scheduler;
         Optional<BackupReport> restores;
@@ -88,8 +88,9 @@ final class Torture {
             events.accept("starting " + cluster.nodes().size() + " processes, seed " + plan.seed());
             cluster.startAll();
             awaitStart(view);
-            Optional<RunBackup> backup =
-                    plan.restores() > 0 ? Optional.of(new RunBackup(plan, view, violations)) : Optional.empty();
+            Optional<RunBackup> backup = plan.restores() > 0
+                    ? Optional.of(new RunBackup(plan, view, redis.collections(), violations))
+                    : Optional.empty();
             backup.ifPresent(RunBackup::start);
             ClientWorkload workload = new ClientWorkload(kv, recorder, availability);
             FaultInjector faults =
@@ -97,8 +98,8 @@ final class Torture {
             scheduler = new FaultScheduler(
                     faults, enabledFaults(environment), view, workload, availability, violations, events);
             try (workload;
-                    counters) {
-                counters.start();
+                    redis) {
+                redis.start(plan.seed());
                 workload.start(plan.seed(), plan.clients());
                 Optional<Thread> modeSwitcher = cluster.secure()
                         .map(run -> Thread.ofVirtual()
@@ -109,14 +110,14 @@ final class Torture {
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
             finish(environment, view, new FinalCheck(kv, recorder, view, violations), workload.allKeys());
-            counters.check();
+            redis.check();
             kv.unexpectedResponses()
                     .forEach((response, times) -> violations.violation(times + " unexpected responses: " + response));
             environment.close();
             restores = backup.map(each -> each.restore(recorder, workload.allKeys(), events));
         }
         Map<String, Map<String, Long>> operations = new TreeMap<>(recorder.counts());
-        operations.put("script", counters.counts());
+        operations.putAll(redis.counts());
         return report(environment, operations, scheduler, stalls, restores);
     }
 

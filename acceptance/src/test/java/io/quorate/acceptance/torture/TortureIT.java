@@ -34,7 +34,10 @@ class TortureIT {
 
         reporter.publishEntry("torture", ended.printed());
         assertThat(ended.exitCode()).as(ended.printed()).isZero();
-        assertThat(ended.printed()).contains("restores: 2,").containsPattern("script +[1-9]\\d* applied");
+        assertThat(ended.printed())
+                .contains("restores: 2,")
+                .containsPattern("script +[1-9]\\d* applied")
+                .containsPattern("[1-9]\\d* collections compared");
         assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);
     }
 

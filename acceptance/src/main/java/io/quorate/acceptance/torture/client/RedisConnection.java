@@ -10,9 +10,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** A minimal Redis client, for replies that have one line of content. */
+/** A minimal Redis client, for strings that have one line. */
 final class RedisConnection implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
@@ -65,8 +67,20 @@ final class RedisConnection implements AutoCloseable {
         socket.getOutputStream().write(command.toString().repeat(times).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the next reply with its type character. It must not be a bulk string or an array. */
+    /** Returns the next reply: the content of a bulk string, an array as a list prints it, or else the line itself. */
     String read() throws IOException {
+        String line = readLine();
+        if (line.startsWith("*")) {
+            List<String> items = new ArrayList<>();
+            for (int left = Integer.parseInt(line.substring(1)); left > 0; left--) {
+                items.add(read());
+            }
+            return items.toString();
+        }
+        return line.startsWith("$") && !line.equals("$-1") ? readLine() : line;
+    }
+
+    private String readLine() throws IOException {
         String line = replies.readLine();
         if (line == null) {
             throw new EOFException("the worker closed the connection");

@@ -7,9 +7,6 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.Pause;
 import io.quorate.core.redis.Databases;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -21,24 +18,15 @@ import java.util.stream.LongStream;
  * Redis clients that increment counters with a Lua script, two at each worker, and check that every call counts once.
  *
  * <p>A counter belongs to one client, which starts a new one after a call with an unknown outcome. Every reply must
- * therefore be exactly one more than the previous one. An outcome may be unknown only if the client loses its worker, or
- * the worker has retried for REDIS_TIMEOUT.
+ * therefore be exactly one more than the previous one.
  */
 public final class ScriptCounters implements AutoCloseable {
     private static final String KEY_PREFIX = "script/";
     private static final String INCREMENT = "return redis.call('INCR', KEYS[1])";
     private static final String READ = "return tonumber(redis.call('GET', KEYS[1]) or 0)";
-    private static final List<String> REJECTIONS =
-            List.of("-NOREPLICAS", "-TRYAGAIN", "-LOADING", "-MISCONF", "-NOAUTH", "-NOPERM");
     private static final int DATABASES = 2;
     private static final int MAX_PIPELINE = 3;
     private static final long PAUSE_MILLIS = 50;
-    private static final long RECONNECT_MILLIS = 500;
-
-    /** Somewhat less than REDIS_TIMEOUT, because a leader rejects a request shortly before its deadline. */
-    private static final Duration MIN_RETRY_TIME = TorturedCluster.REDIS_TIMEOUT.minusSeconds(1);
-
-    private static final Duration REPLY_TIMEOUT = TorturedCluster.REDIS_TIMEOUT.multipliedBy(2);
 
     /** Confined to its client's thread until that has ended. */
     private static final class Counter {
@@ -59,43 +47,35 @@ public final class ScriptCounters implements AutoCloseable {
     private final TorturedCluster cluster;
     private final Violations violations;
     private final Queue<Counter> counters = new ConcurrentLinkedQueue<>();
-    private final List<Thread> threads = new ArrayList<>();
-    private volatile boolean stopped;
+    private final RedisClients clients;
 
     public ScriptCounters(TorturedCluster cluster, Violations violations) {
         this.cluster = cluster;
         this.violations = violations;
+        this.clients = new RedisClients(cluster, violations);
     }
 
-    /** Whether a stored key was written by these clients, whose calls are not in the history. */
+    /** Whether a stored key was written by Redis clients, whose calls are not in the history. */
     static boolean owns(String key) {
-        return key.startsWith(KEY_PREFIX) || Databases.of(Bytes.utf8(key)) > 0;
+        return key.startsWith(KEY_PREFIX)
+                || key.startsWith(CollectionClients.KEY_PREFIX)
+                || Databases.of(Bytes.utf8(key)) > 0;
     }
 
     public void start() {
         for (String worker : RunPlan.WORKERS) {
             IntStream.range(0, DATABASES)
-                    .forEach(database -> threads.add(Thread.ofVirtual()
-                            .name("script-" + worker + "-" + database)
-                            .start(() -> runClient(worker, database))));
-        }
-    }
-
-    private void runClient(String worker, int database) {
-        for (int generation = 0; !stopped; generation++) {
-            try (RedisConnection connection = RedisConnection.open(cluster, worker, database, REPLY_TIMEOUT)) {
-                Counter counter = new Counter(database, KEY_PREFIX + worker + "/" + generation);
-                counters.add(counter);
-                increment(connection, counter);
-            } catch (IOException workerLost) {
-                Pause.millis(RECONNECT_MILLIS);
-            }
+                    .forEach(database -> clients.start(worker, database, (connection, generation) -> {
+                        Counter counter = new Counter(database, KEY_PREFIX + worker + "/" + generation);
+                        counters.add(counter);
+                        increment(connection, counter);
+                    }));
         }
     }
 
     /** Increments the counter until the run ends or an outcome is unknown. */
     private void increment(RedisConnection connection, Counter counter) throws IOException {
-        for (int turn = 0; !stopped; turn++) {
+        for (int turn = 0; !clients.isStopped(); turn++) {
             long sentNanos = System.nanoTime();
             counter.unknown = 1L + turn % MAX_PIPELINE;
             connection.send((int) counter.unknown, "EVAL", INCREMENT, "1", counter.key);
@@ -103,10 +83,13 @@ public final class ScriptCounters implements AutoCloseable {
                 String reply = connection.read();
                 if (reply.equals(":" + (counter.acknowledged + 1))) {
                     counter.acknowledged++;
-                } else if (REJECTIONS.stream().anyMatch(reply::startsWith)) {
+                } else if (RedisClients.isRejection(reply)) {
                     counter.rejected++;
                 } else {
-                    checkUnknown(counter, reply, Duration.ofNanos(System.nanoTime() - sentNanos));
+                    clients.checkUnknown(
+                            "a script that increments " + counter.key + " from " + counter.acknowledged,
+                            reply,
+                            sentNanos);
                     return;
                 }
             }
@@ -114,18 +97,11 @@ public final class ScriptCounters implements AutoCloseable {
         }
     }
 
-    private void checkUnknown(Counter counter, String reply, Duration waited) {
-        if (!reply.startsWith("-UNKNOWN") || waited.compareTo(MIN_RETRY_TIME) < 0) {
-            violations.violation("a script that increments %s from %d returned '%s' after %d ms"
-                    .formatted(counter.key, counter.acknowledged, reply, waited.toMillis()));
-        }
-    }
-
     /** Checks the final value of every counter. The clients must be stopped and the cluster healthy. */
     public void check() {
         for (int database = 0; database < DATABASES; database++) {
             try (RedisConnection connection =
-                    RedisConnection.open(cluster, RunPlan.WORKERS.getFirst(), database, REPLY_TIMEOUT)) {
+                    RedisConnection.open(cluster, RunPlan.WORKERS.getFirst(), database, RedisClients.REPLY_TIMEOUT)) {
                 for (Counter counter : counters) {
                     if (counter.database == database) {
                         connection.send(1, "EVAL_RO", READ, "1", counter.key);
@@ -163,13 +139,6 @@ public final class ScriptCounters implements AutoCloseable {
     /** Stops the clients and waits for their calls in flight. */
     @Override
     public void close() {
-        stopped = true;
-        try {
-            for (Thread thread : threads) {
-                thread.join(REPLY_TIMEOUT.multipliedBy(MAX_PIPELINE));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        clients.close();
     }
 }

@@ -81,7 +81,11 @@ public final class SecureRun {
 
     /** Returns a context that trusts the CA. */
     public SSLContext tls() {
-        return CaCertificates.trusted(directory.resolve("c1").resolve("ca.crt"));
+        return CaCertificates.trusted(caCertificate());
+    }
+
+    Path caCertificate() {
+        return directory.resolve("c1").resolve("ca.crt");
     }
 
     /** Configures a client to trust the CA and to authenticate as the administrator. */

@@ -3,6 +3,8 @@ package io.quorate.acceptance.torture.cluster;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.cli.cluster.ChildCommand;
 import io.quorate.cli.cluster.NodePlan;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
@@ -108,6 +110,16 @@ public final class TorturedCluster implements AutoCloseable {
     /** Returns the URL at which clients reach a node. */
     public String address(String id) {
         return secure.isPresent() ? advertised(id).replace("http:", "https:") : advertised(id);
+    }
+
+    /** Returns a new client with an administrator's rights. */
+    public QuorateClient client() {
+        QuorateClientBuilder builder = QuorateClient.builder()
+                .address(address(RunPlan.WORKERS.getFirst()))
+                .deadline(QuorateClientBuilder.MAX_DEADLINE);
+        secure().ifPresent(run ->
+                builder.certificateAuthority(run.caCertificate()).credentials(SecureRun.USER, SecureRun.PASSWORD));
+        return builder.build();
     }
 
     public InetSocketAddress redisAddress(String worker) {

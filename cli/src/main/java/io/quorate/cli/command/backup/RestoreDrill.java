@@ -1,6 +1,7 @@
 package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
@@ -14,11 +15,13 @@ import io.quorate.cli.cluster.ClusterRequest;
 import io.quorate.cli.cluster.RunningCluster;
 import io.quorate.cli.cluster.SecurityFiles;
 import io.quorate.cli.command.ShutdownHook;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.transfer.Elements;
 import io.quorate.server.access.Secrets;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
@@ -37,15 +40,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,15 +63,26 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     /** Keys that expire within this time could expire during the comparison, so both sides skip them. */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
-    /** An order-independent checksum of a set of keys. */
-    private record Checksum(long keys, long hashes) {
-        Checksum plus(ListedKey key, long cutoffMillis) {
-            Value value = key.value().orElseThrow();
-            long details = Objects.hash(key.revision(), key.expiresMillis(), value.contentType(), value.form());
-            return key.expiresMillis().orElse(Record.NEVER) < cutoffMillis
-                    ? this
-                    : new Checksum(
-                            keys + 1, hashes + value.bytes().hash(key.key().hash(details)));
+    private static final int PAGE_ELEMENTS = 10_000;
+
+    /** An order-independent checksum of the keys that do not expire before a time. */
+    private static final class Checksum {
+        private final long cutoffMillis;
+        private long keys;
+        private long hashes;
+
+        Checksum(long cutoffMillis) {
+            this.cutoffMillis = cutoffMillis;
+        }
+
+        void add(ListedKey key, LongSupplier hashOfElements) {
+            if (key.expiresMillis().orElse(Record.NEVER) >= cutoffMillis) {
+                Value value = key.value().orElseThrow();
+                long details = Objects.hash(key.revision(), key.expiresMillis(), value.contentType(), value.form());
+                long elements = key.collection().isPresent() ? hashOfElements.getAsLong() : 0;
+                keys++;
+                hashes += value.bytes().hash(key.key().hash(details + elements));
+            }
         }
     }
 
@@ -180,35 +192,69 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         return new SecurityFiles(directory);
     }
 
-    /** Passes every key of the restored cluster to the consumer. */
-    public void list(Consumer<ListedKey> each) throws CommandFailedException {
+    /** Returns a new client of the restored cluster. */
+    public QuorateClient client() throws CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder()
                 .address(plan().controllerAddresses().getFirst())
                 .certificateAuthority(securityFiles().caCertificate())
                 .deadline(TIMEOUT)
                 .attemptLimit(TIMEOUT);
         CredentialsFile.read(securityFiles().credentials()).addTo(builder);
-        try (QuorateClient client = builder.build()) {
-            client.list(ListOptions.of(Bytes.EMPTY).withValues()).forEach(each);
-        }
+        return builder.build();
     }
 
-    /** Compares keys, values, revisions and expiry times with the backup, and returns the number of keys. */
+    /** Compares keys, values, elements, revisions and expiry times with the backup, and returns the number of keys. */
     long compare(Catalog catalog) throws CommandFailedException {
         long cutoffMillis = Instant.now().plus(EXPIRY_MARGIN).toEpochMilli();
-        AtomicReference<Checksum> served = new AtomicReference<>(new Checksum(0, 0));
-        list(key -> served.updateAndGet(sum -> sum.plus(key, cutoffMillis)));
-        Checksum stored = new Checksum(0, 0);
+        Checksum served = new Checksum(cutoffMillis);
+        try (QuorateClient client = client()) {
+            client.list(ListOptions.of(Bytes.EMPTY).withValues())
+                    .forEach(key -> served.add(key, () -> hashOfElements(client, key.key())));
+        }
+        Checksum stored = new Checksum(cutoffMillis);
         try (Replay replay = Replay.ofAll(catalog, restorePoint.point(), Bytes.EMPTY)) {
-            for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
-                stored = stored.plus(listed(records.next()), cutoffMillis);
+            replay.records().forEachRemaining(each -> stored.add(listed(each), () -> hashOfElements(replay, each)));
+        }
+        if (stored.keys != served.keys || stored.hashes != served.hashes) {
+            throw new CommandFailedException("The restore test failed: the restored cluster differs from the backup's "
+                    + stored.keys + " keys.");
+        }
+        return stored.keys;
+    }
+
+    /** A collection that cannot be read to its end has the hash of its beginning, which fails the comparison. */
+    private static long hashOfElements(QuorateClient client, Bytes key) {
+        long hash = 0;
+        Optional<String> cursor = Optional.empty();
+        while (client.elements(key, cursor, PAGE_ELEMENTS) instanceof ElementsResult.Page page) {
+            hash = hash(hash, page.elements());
+            cursor = page.cursor();
+            if (cursor.isEmpty()) {
+                break;
             }
         }
-        if (!stored.equals(served.get())) {
-            throw new CommandFailedException("The restore test failed: the restored cluster differs from the backup's "
-                    + stored.keys() + " keys.");
+        return hash;
+    }
+
+    private static long hashOfElements(Replay replay, KeyedRecord collection) {
+        long hash = 0;
+        long cursor = 0;
+        do {
+            Elements.Slice slice = Elements.read(replay.open(collection), cursor, PAGE_ELEMENTS);
+            hash = hash(hash, slice.elements());
+            cursor = slice.next();
+        } while (cursor != 0);
+        return hash;
+    }
+
+    private static long hash(long seed, List<Element> elements) {
+        long hash = seed;
+        for (Element element : elements) {
+            for (Bytes part : element.parts()) {
+                hash = part.hash(hash);
+            }
         }
-        return stored.keys();
+        return hash;
     }
 
     private static ListedKey listed(KeyedRecord each) {

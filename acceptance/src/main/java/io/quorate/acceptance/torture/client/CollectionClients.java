@@ -1,0 +1,195 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.cli.Pause;
+import io.quorate.client.ElementsResult;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.client.QuorateClient;
+import io.quorate.core.redis.Databases;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Redis clients, one at each worker, that run the steps of a {@link CollectionModel} on keys of their own and check every
+ * reply. A client starts again with new keys after a step with an unknown outcome.
+ *
+ * <p>Each step is a script that also counts itself. So the counter in a cluster or a restore says which state of the model
+ * its collections must have.
+ */
+public final class CollectionClients implements AutoCloseable {
+    static final String KEY_PREFIX = "{collections/";
+
+    private static final String COUNTER = "steps";
+    private static final String SCRIPT = """
+            local replies = {}
+            for i, command in ipairs(ARGV) do
+              local words = {}
+              for word in string.gmatch(command, '%S+') do words[#words + 1] = word end
+              replies[i] = redis.call(unpack(words))
+            end
+            redis.call('INCR', KEYS[1])
+            return replies""";
+    private static final long PAUSE_MILLIS = 100;
+    private static final int PAGE_ELEMENTS = 10_000;
+
+    /** The steps of one model. Confined to its client's thread until that has ended. */
+    private record Sequence(
+            long seed, int database, String prefix, List<Long> sentNanos, List<Long> acknowledgedNanos) {}
+
+    private final TorturedCluster cluster;
+    private final Violations violations;
+    private final long distantMillis =
+            System.currentTimeMillis() + Duration.ofDays(365).toMillis();
+    private final Queue<Sequence> sequences = new ConcurrentLinkedQueue<>();
+    private final RedisClients clients;
+
+    public CollectionClients(TorturedCluster cluster, Violations violations) {
+        this.cluster = cluster;
+        this.violations = violations;
+        this.clients = new RedisClients(cluster, violations);
+    }
+
+    public void start(long seed) {
+        for (String worker : RunPlan.WORKERS) {
+            int database = RunPlan.WORKERS.indexOf(worker) % 2;
+            clients.start(worker, database, (connection, generation) -> {
+                String prefix = KEY_PREFIX + worker + "/" + generation + "}";
+                var sequence =
+                        new Sequence(seed + prefix.hashCode(), database, prefix, new ArrayList<>(), new ArrayList<>());
+                sequences.add(sequence);
+                run(connection, sequence);
+            });
+        }
+    }
+
+    private void run(RedisConnection connection, Sequence sequence) throws IOException {
+        CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), distantMillis);
+        while (!clients.isStopped()) {
+            CollectionModel.Step step = model.next();
+            String[] words = Stream.concat(
+                            Stream.of("EVAL", SCRIPT, "1", sequence.prefix() + COUNTER), step.commands().stream())
+                    .toArray(String[]::new);
+            sequence.sentNanos().add(System.nanoTime());
+            Optional<String> reply = clients.call(connection, words);
+            if (reply.isEmpty()) {
+                return;
+            }
+            if (!reply.get().equals(step.reply())) {
+                violations.violation(step.commands() + " returned " + reply.get() + " instead of " + step.reply());
+                return;
+            }
+            sequence.acknowledgedNanos().add(System.nanoTime());
+            Pause.millis(PAUSE_MILLIS);
+        }
+    }
+
+    /** Checks the final state. The clients must be stopped and the cluster healthy. */
+    public void check() {
+        try (QuorateClient client = cluster.client()) {
+            if (check("the cluster", client, System.nanoTime(), System.nanoTime()) == 0) {
+                violations.violation("no collection was written");
+            }
+        }
+    }
+
+    /** Checks that the keys are exactly as they were at some time in an interval; returns the number of keys. */
+    public int check(String name, QuorateClient client, long startNanos, long endNanos) {
+        int checked = 0;
+        for (Sequence sequence : sequences) {
+            Map<String, String> found = read(client, sequence);
+            int steps = Integer.parseInt(
+                    Objects.requireNonNullElse(found.remove(COUNTER), "0").split(" ", -1)[0]);
+            long least = before(startNanos, sequence.acknowledgedNanos());
+            long most = before(endNanos, sequence.sentNanos());
+            if (steps < least || steps > most) {
+                violations.violation("%s has %d steps of %s instead of %d to %d"
+                        .formatted(name, steps, sequence.prefix(), least, most));
+            }
+            CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), distantMillis);
+            for (int step = 0; step < steps; step++) {
+                model.next();
+            }
+            Map<String, String> expected = model.state();
+            Stream.concat(expected.keySet().stream(), found.keySet().stream())
+                    .filter(key -> !Objects.equals(expected.get(key), found.get(key)))
+                    .distinct()
+                    .forEach(key -> violations.violation(
+                            name + " has the wrong " + sequence.prefix() + key + " after " + steps + " steps"));
+            checked += found.size();
+        }
+        return checked;
+    }
+
+    private static long before(long nanos, List<Long> times) {
+        return times.stream().filter(time -> time - nanos < 0).count();
+    }
+
+    private static Map<String, String> read(QuorateClient client, Sequence sequence) {
+        Bytes prefix = Databases.stored(sequence.database(), Bytes.utf8(sequence.prefix()));
+        Map<String, String> state = new TreeMap<>();
+        client.list(ListOptions.of(prefix).withValues()).forEach(key -> {
+            String name = text(key.key()).substring(prefix.length());
+            if (!name.startsWith(CollectionModel.EXPIRING)) {
+                state.put(
+                        name,
+                        CollectionModel.describe(
+                                name,
+                                elements(client, key).stream(),
+                                key.expiresMillis().orElse(0)));
+            }
+        });
+        return state;
+    }
+
+    /** Returns the text of each element, or the value of a string. */
+    private static List<String> elements(QuorateClient client, ListedKey key) {
+        if (key.collection().isEmpty()) {
+            return List.of(text(key.value().orElseThrow().bytes()));
+        }
+        List<String> elements = new ArrayList<>();
+        Optional<String> cursor = Optional.empty();
+        do {
+            ElementsResult result = client.elements(key.key(), cursor, PAGE_ELEMENTS);
+            if (!(result instanceof ElementsResult.Page page)) {
+                return List.of(result.toString());
+            }
+            page.elements().stream()
+                    .filter(element -> element.kind() != Element.Kind.STREAM_STATE)
+                    .map(element -> element.parts().stream()
+                            .map(CollectionClients::text)
+                            .collect(Collectors.joining(" ")))
+                    .forEach(elements::add);
+            cursor = page.cursor();
+        } while (cursor.isPresent());
+        return elements;
+    }
+
+    private static String text(Bytes bytes) {
+        return bytes.asUtf8().orElseThrow();
+    }
+
+    /** Returns the number of steps by outcome. */
+    public Map<String, Long> counts() {
+        return clients.counts();
+    }
+
+    @Override
+    public void close() {
+        clients.close();
+    }
+}

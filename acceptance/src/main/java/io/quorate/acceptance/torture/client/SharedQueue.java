@@ -1,0 +1,111 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.cli.Pause;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * A list with a producer and a blocking consumer at each worker. No job may be popped twice, and an acknowledged one may be
+ * missing only for each pop with an unknown outcome.
+ */
+public final class SharedQueue implements AutoCloseable {
+    private static final String KEY = CollectionClients.KEY_PREFIX + "queue}";
+    private static final Pattern JOB = Pattern.compile("job-\\d+");
+    private static final String PADDING = "-" + "x".repeat(200);
+    private static final long PUSH_PAUSE_MILLIS = 200;
+
+    /** Consumers pause after this many jobs, so that the list alternates between empty and several pages. */
+    private static final int BURST_JOBS = 20;
+
+    private static final long BURST_PAUSE_MILLIS = 3_000;
+
+    private final TorturedCluster cluster;
+    private final Violations violations;
+    private final RedisClients producers;
+    private final RedisClients consumers;
+    private final AtomicLong jobs = new AtomicLong();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Set<String> popped = ConcurrentHashMap.newKeySet();
+
+    public SharedQueue(TorturedCluster cluster, Violations violations) {
+        this.cluster = cluster;
+        this.violations = violations;
+        this.producers = new RedisClients(cluster, violations);
+        this.consumers = new RedisClients(cluster, violations);
+    }
+
+    public void start() {
+        for (String worker : RunPlan.WORKERS) {
+            producers.start(worker, 0, (connection, _) -> produce(connection));
+            consumers.start(worker, 0, (connection, _) -> consume(connection));
+        }
+    }
+
+    private void produce(RedisConnection connection) throws IOException {
+        while (Pause.millis(PUSH_PAUSE_MILLIS)) {
+            String job = "job-" + jobs.incrementAndGet();
+            if (producers.call(connection, "RPUSH", KEY, job + PADDING).isEmpty()) {
+                return;
+            }
+            acknowledged.add(job);
+        }
+    }
+
+    private void consume(RedisConnection connection) throws IOException {
+        for (int turn = 1; ; turn++) {
+            Optional<String> reply = consumers.call(connection, "BLPOP", KEY, "1");
+            if (reply.isEmpty()) {
+                return;
+            }
+            received(reply.get());
+            Pause.millis(turn % BURST_JOBS == 0 ? BURST_PAUSE_MILLIS : 0);
+        }
+    }
+
+    private void received(String reply) {
+        JOB.matcher(reply).results().map(MatchResult::group).forEach(job -> {
+            if (!popped.add(job)) {
+                violations.violation("the queue delivered " + job + " twice");
+            }
+        });
+    }
+
+    /** Accounts for every job. The clients must be stopped and the cluster healthy. */
+    public void check() {
+        try (RedisConnection connection =
+                RedisConnection.open(cluster, RunPlan.WORKERS.getFirst(), 0, RedisClients.REPLY_TIMEOUT)) {
+            connection.send(1, "LRANGE", KEY, "0", "-1");
+            received(connection.read());
+        } catch (IOException e) {
+            violations.violation("the queue cannot be read: " + e);
+        }
+        List<String> lost =
+                acknowledged.stream().filter(job -> !popped.contains(job)).toList();
+        long unknown = counts().getOrDefault("unknown", 0L);
+        if (lost.size() > unknown || popped.isEmpty()) {
+            violations.violation("the queue delivered %d jobs and lost %s, with %d pops of unknown outcome"
+                    .formatted(popped.size(), lost, unknown));
+        }
+    }
+
+    /** Returns the number of pops by outcome. */
+    public Map<String, Long> counts() {
+        return consumers.counts();
+    }
+
+    @Override
+    public void close() {
+        producers.close();
+        consumers.close();
+    }
+}
