@@ -3,6 +3,12 @@ package io.quorate.acceptance.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.IntStream;
+import java.util.Optional;
+import io.quorate.client.ElementsResult;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Condition;
+import io.quorate.api.Element;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Quorate;
@@ -41,6 +47,9 @@ class BackupIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TARGET = "s3://" + Bucket.NAME + "/shop";
     private static final String WATCH = "/watch?prefix=&duration=100ms";
+    private static final List<Element> JOBS = IntStream.range(0, 2_000)
+            .mapToObj(number -> Element.of(Element.Kind.VALUE, Bytes.utf8("job " + number)))
+            .toList();
 
     private final Path directory = Quorate.freshDirectory("backup");
     private final String keyFlag = "--backup-key-file=" + directory.resolve("key");
@@ -141,6 +150,28 @@ class BackupIT {
 
     @Test
     @Order(4)
+    void a_collection_has_a_history_and_is_restored_by_prefix_but_not_onto_the_json_store() {
+        try (QuorateClient client = client(old)) {
+            client.putCollection(Bytes.utf8("jobs"), JOBS, Condition.ALWAYS, Lifetime.FOREVER);
+            String moment = "--at=" + awaitBackedUp();
+            client.putCollection(Bytes.utf8("jobs"), JOBS.subList(0, 1), Condition.ALWAYS, Lifetime.FOREVER);
+
+            done("restore", TARGET, moment, "--prefix=jobs", "--prefix-with=old/", at(old), keyFlag, s3Flag);
+        }
+        assertThat(elements(old, "old/jobs")).isEqualTo(JOBS);
+        awaitBackedUp();
+        assertThat(done("history", "jobs", at(old), keyFlag, s3Flag))
+                .containsSubsequence("\"length\":2000}", "\"length\":1}");
+
+        try (ClusterUnderTest json = ClusterUnderTest.inOneProcess(
+                "restored-json", "--workers=3", "--partitions=4", "--storage=json", keyFlag, s3Flag)) {
+            assertThat(refused("restore", TARGET, at(json), keyFlag, s3Flag)).contains("STORAGE=rocksdb");
+            assertThat(keys(json)).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(5)
     void another_worker_finishes_the_full_backup_when_the_leader_is_killed() {
         String primary = old.get("c1", "/map?key=%7Bbig%7D").text("primary");
         String copier = old.workers().stream()
@@ -158,12 +189,12 @@ class BackupIT {
                 .until(() -> standing().at("/backup/copiesDue").asInt() == 0);
         old.start(copier);
         assertThat(done("backup", "verify", "--drill", TARGET, keyFlag, s3Flag))
-                .contains("serves the backup's 11 keys", "All files are intact");
+                .contains("serves the backup's 13 keys", "All files are intact");
         old.awaitHealthy(LIMIT);
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void a_non_empty_cluster_rejects_a_restore_and_keeps_its_keys() throws IOException {
         String earlier = "--at=" + standing().at("/backup/newest").asString();
         put(old, "doc/c", "newer than that moment");
@@ -175,7 +206,7 @@ class BackupIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void a_restore_into_a_new_cluster_includes_only_keys_revisions_ttls_and_users() throws IOException {
         try (ClusterUnderTest fresh = ClusterUnderTest.inOneProcess(
                 "restored", "--workers=3", "--partitions=4", "--request-timeout=9", keyFlag, s3Flag)) {
@@ -205,6 +236,7 @@ class BackupIT {
             fresh.losePower();
             fresh.startAgain();
             assertThat(keys(fresh)).isEqualTo(expected);
+            assertThat(elements(fresh, "old/jobs")).isEqualTo(JOBS);
             assertThat(put(fresh, "doc/a", "new").term()).isGreaterThan(later.term() + Integer.MAX_VALUE);
             assertThat(write(fresh, Map.of("If-Match", "\"" + later + "\""))).contains("condition-failed");
         }
@@ -212,7 +244,7 @@ class BackupIT {
 
     /** The target path goes through the working directory, which is different for one worker. */
     @Test
-    @Order(7)
+    @Order(8)
     void a_worker_that_sees_a_different_target_directory_is_reported_and_writes_nothing() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(directory.resolve("mounted"));
         Path unmounted = Files.createDirectories(directory.resolve(relative));
@@ -305,14 +337,24 @@ class BackupIT {
 
     private static List<ListedKey> keys(ClusterUnderTest cluster) {
         List<ListedKey> keys = new ArrayList<>();
-        try (QuorateClient client = QuorateClient.builder()
-                .address(cluster.address("c1"))
-                .deadline(LIMIT)
-                .attemptLimit(LIMIT)
-                .build()) {
+        try (QuorateClient client = client(cluster)) {
             client.list(ListOptions.of(Bytes.EMPTY).withValues()).forEach(keys::add);
         }
         return keys;
+    }
+
+    private static List<Element> elements(ClusterUnderTest cluster, String key) {
+        try (QuorateClient client = client(cluster)) {
+            return ((ElementsResult.Page) client.elements(Bytes.utf8(key), Optional.empty(), 10_000)).elements();
+        }
+    }
+
+    private static QuorateClient client(ClusterUnderTest cluster) {
+        return QuorateClient.builder()
+                .address(cluster.address("c1"))
+                .deadline(LIMIT)
+                .attemptLimit(LIMIT)
+                .build();
     }
 
     private static String at(ClusterUnderTest cluster) {
