@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -104,7 +105,7 @@ final class CollectionModel {
     }
 
     /** Leaves one element, so that the key stays. */
-    private void remove(String type, TreeMap<Integer, String> elements) {
+    private void remove(String type, SortedMap<Integer, String> elements) {
         if (elements.size() > 1) {
             int number = type.equals("list")
                     ? elements.firstKey()
