@@ -117,7 +117,7 @@ class WebPageIT {
             try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
                 assertThat(PageBrowser.card(page, "Redis").locator("tbody tr:first-child > *"))
                         .hasText(
-                                new String[] {"w1", url, "1", "0", "2"},
+                                new String[] {"w1", url, "1", "0", "0", "2"},
                                 new HasTextOptions().setTimeout(REDIS_TIMEOUT_MILLIS));
             }
         }

@@ -225,17 +225,24 @@ class RedisProgramsIT {
         AtomicLong replies = new AtomicLong();
         AtomicBoolean continues = new AtomicBoolean(true);
         try (RedisClient subscriber = RedisClient.create(gateways.getLast());
-                ExecutorService thread = Executors.newSingleThreadExecutor()) {
+                ExecutorService threads = Executors.newCachedThreadPool()) {
             subscribe(subscriber, gateways.getFirst(), messages);
+            List<Future<List<String>>> pops =
+                    gateways.stream().map(url -> blockedPop(url, threads)).toList();
             Future<List<Long>> counts =
-                    thread.submit(() -> InParallel.map(gateways, url -> count(url, replies, continues)));
+                    threads.submit(() -> InParallel.map(gateways, url -> count(url, replies, continues)));
             try {
                 awaitMore(replies, counts);
                 CLUSTER.kill(leader);
                 awaitMore(replies, counts);
             } finally {
                 continues.set(false);
+                try (Jedis producer = jedis(gateways.getFirst())) {
+                    producer.rpush("waiting", "first", "second");
+                }
             }
+            assertThat(pops.getFirst().get()).containsExactly("waiting", "first");
+            assertThat(pops.getLast().get()).containsExactly("waiting", "second");
 
             List<Long> byScripts = LongStream.rangeClosed(1, counts.get().getFirst() / 2)
                     .mapToObj(script -> 2 * script)
@@ -243,6 +250,20 @@ class RedisProgramsIT {
             await("the last message").atMost(TIMEOUT).until(() -> messages.contains(byScripts.getLast()));
             assertThat(List.copyOf(messages)).isEqualTo(byScripts);
         }
+    }
+
+    /** Returns once the worker has one blocked client, whose command has reached the leader. */
+    private static Future<List<String>> blockedPop(String url, ExecutorService threads) {
+        Future<List<String>> pop = threads.submit(() -> {
+            try (Jedis client = jedis(url)) {
+                return client.blpop((int) TIMEOUT.toSeconds(), "waiting");
+            }
+        });
+        try (Jedis observer = jedis(url)) {
+            await().atMost(TIMEOUT).until(() -> observer.info("clients").contains("blocked_clients:1"));
+            observer.llen("waiting");
+        }
+        return pop;
     }
 
     /** Subscribes without reconnecting, so that a disconnect shows as missing messages. */

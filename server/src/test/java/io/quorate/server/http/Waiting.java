@@ -4,18 +4,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Polls for a condition, with a timeout. */
-final class Waiting {
+public final class Waiting {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private Waiting() {}
 
-    interface Condition {
+    public interface Condition {
         boolean holds() throws Exception;
     }
 
-    static void until(Condition condition) {
+    public static void until(Condition condition) {
         long end = System.nanoTime() + TIMEOUT_NANOS;
         try {
             while (!condition.holds()) {

@@ -40,6 +40,7 @@ final class FakeConnection implements Subscriber.Output {
 
     Optional<Bytes> positionElsewhere = Optional.empty();
     boolean isAborted;
+    long lastMeteredNanos;
     private boolean isHeld;
     private final ByteBuf out = Unpooled.buffer();
     private final ClientState client;
@@ -92,8 +93,10 @@ final class FakeConnection implements Subscriber.Output {
                 client.ackTracker(),
                 () -> true,
                 answered -> ReplyWriter.write(answered.reply(), answered.version(), out));
-        dispatcher =
-                new CommandDispatcher(client, pipeline, (family, outcome, _) -> metered.add(family + " " + outcome));
+        dispatcher = new CommandDispatcher(client, pipeline, (family, outcome, nanos) -> {
+            metered.add(family + " " + outcome);
+            lastMeteredNanos = nanos;
+        });
     }
 
     /** Sends a space-separated command and returns the {@link #replies}. */

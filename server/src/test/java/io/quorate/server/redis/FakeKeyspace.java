@@ -43,6 +43,7 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.ScannedPage;
@@ -58,11 +59,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** A cluster backed by a map that evaluates commands like a leader. Tests can delay or override its outcomes. */
 final class FakeKeyspace implements WorkerService {
     static final int PARTITIONS = 16;
+    static final long WAITED_NANOS = 3_600_000_000_000L;
 
     final TreeMap<Bytes, Record> records = new TreeMap<>();
     final List<WriteRequest> writes = new ArrayList<>();
@@ -238,7 +241,22 @@ final class FakeKeyspace implements WorkerService {
         response(() -> callback.accept(planned == null ? done(request) : planned));
     }
 
-    private RunOutcome done(RunRequest request) {
+    /** A command that finds nothing waits until it is unblocked, and then reports {@link #WAITED_NANOS}. */
+    @Override
+    public BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+        RunOutcome.Done done = done(request);
+        if (!BlockingCommand.isNothing(done.replies().getFirst())) {
+            callback.accept(done);
+        }
+        AtomicBoolean isUnblocked = new AtomicBoolean();
+        return _ -> {
+            if (!isUnblocked.getAndSet(true)) {
+                callback.accept(new RunOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, WAITED_NANOS));
+            }
+        };
+    }
+
+    private RunOutcome.Done done(RunRequest request) {
         Map<Bytes, ScriptEngine.Program> programs = new TreeMap<>();
         request.scripts()
                 .forEach(script -> programs.put(

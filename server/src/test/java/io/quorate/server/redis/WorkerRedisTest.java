@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.RunRequest;
+import io.quorate.server.http.Waiting;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -203,6 +204,30 @@ class WorkerRedisTest {
             assertThat(receive(third, 7)).isEqualTo("+PONG\r\n");
             assertThat(server.connections()).isEqualTo(3);
             assertThat(first.isConnected() && second.isConnected()).isTrue();
+        }
+    }
+
+    @Test
+    void aDisconnectIsNoticedWhileCommandsWaitBehindABlockedOne() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "BLPOP q 0\r\n");
+            Waiting.until(() -> server.blockedClients() == 1);
+            for (int i = 0; i < 2_000; i++) {
+                send(socket, "SET k v\r\n");
+            }
+        }
+        Waiting.until(() -> server.blockedClients() == 0);
+        assertThat(cluster.runs).isEmpty();
+    }
+
+    @Test
+    void aShutdownEndsABlockedCommand() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "PING\r\nBLPOP q 0\r\nPING\r\n");
+            Waiting.until(() -> server.blockedClients() == 1);
+            var _ = server.close(Duration.ofMinutes(1));
+            assertThat(receiveAll(socket))
+                    .isEqualTo("+PONG\r\n-UNBLOCKED the connection is closing; nothing was taken\r\n");
         }
     }
 
