@@ -200,7 +200,7 @@ final class BlockedClients {
             client.ticket = blocked.ticket();
             client.request = client.request.with(Unit.of(blocked.command()));
             boolean isDue = client.isWoken || client.sentTerm != gateway.term(client.request.partition());
-            client.sendAtNanos = isDue ? now : now + Wait.RENEWAL_MILLIS * Now.NANOS_PER_MILLI;
+            client.sendAtNanos = isDue ? now : renewalNanos(now);
             advance(client);
         } else if (outcome instanceof RunOutcome.NotServed rejected
                 && TEMPORARY.contains(rejected.problem())
@@ -216,6 +216,11 @@ final class BlockedClients {
         } else {
             leave(client, outcome);
         }
+    }
+
+    /** Rounds the next renewal down to a whole second, so that an idle worker sends them in batches. */
+    private static long renewalNanos(long now) {
+        return now - Math.floorMod(now, 1_000 * Now.NANOS_PER_MILLI) + Wait.RENEWAL_MILLIS * Now.NANOS_PER_MILLI;
     }
 
     /** Ends a command that the leader may still have in its queues. */

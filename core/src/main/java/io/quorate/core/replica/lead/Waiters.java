@@ -19,7 +19,6 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -332,7 +331,7 @@ final class Waiters {
 
     /** A group's oldest waiter may take all new entries, so the next one is checked after its attempt. */
     private List<Waiter> findReaders(Queue queue, RunView view, boolean isStream) {
-        Set<Bytes> groups = new HashSet<>();
+        Set<Bytes> groups = new LinkedHashSet<>();
         List<Waiter> ready = new ArrayList<>();
         for (Waiter waiter : queue.sleeping) {
             Optional<Bytes> group = waiter.command.group();
