@@ -44,8 +44,8 @@ final class RedisLibrary {
         LOG_LEVELS.forEach(name -> redis.put(name, (double) LOG_LEVELS.indexOf(name)));
         REPLICATION_MODES.forEach(name -> redis.put(name, (double) REPLICATION_MODES.indexOf(name)));
         redis.put("REPL_SLAVE", redis.get("REPL_REPLICA"));
-        redis.put("REDIS_VERSION", "7.4.0");
-        redis.put("REDIS_VERSION_NUM", (double) 0x070400);
+        redis.put("REDIS_VERSION", "7.2.0");
+        redis.put("REDIS_VERSION_NUM", (double) 0x070200);
         return redis;
     }
 

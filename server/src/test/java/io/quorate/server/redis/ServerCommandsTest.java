@@ -114,6 +114,14 @@ class ServerCommandsTest {
                 .containsExactly(ids.isEmpty() ? new String[0] : ids.split(" ", -1));
     }
 
+    /** BullMQ finds its workers by names that contain the name of the queue. */
+    @Test
+    void aLongClientNameIsListedWhole() {
+        String name = "n".repeat(200);
+        connection.call("CLIENT SETNAME " + name);
+        assertThat(connection.call("CLIENT LIST")).contains(" name=" + name + " ");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ID, ERR syntax error",

@@ -297,7 +297,8 @@ public final class ClientState {
     /** Returns this connection's line in CLIENT LIST. */
     String line() {
         int queued = transaction == null ? -1 : transaction.commands().size();
-        return "id=" + id + " addr=" + remote + " laddr=" + local + " name=" + Errors.abbreviate(name) + " age="
+        return "id=" + id + " addr=" + remote + " laddr=" + local + " name="
+                + name.asUtf8().orElseThrow() + " age="
                 + (System.nanoTime() - startNanos) / 1_000_000_000 + " flags=" + flags()
                 + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 
 /** Server management commands. */
 final class ServerCommands {
-    /** The Redis version whose behaviour the supported commands follow. */
-    static final String REDIS_VERSION = "7.4.0";
+    /** Clients choose commands by this version. A later one would promise the expiry of hash fields. */
+    static final String REDIS_VERSION = "7.2.0";
 
     private ServerCommands() {}
 
