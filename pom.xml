@@ -77,6 +77,8 @@
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <spring-integration.version>7.2.0</spring-integration.version>
+    <spring-session.version>4.2.0</spring-session.version>
+    <redisson.version>4.8.0</redisson.version>
     <s3proxy.version>2.6.0</s3proxy.version>
     <jclouds.version>2.7.0</jclouds.version>
     <fabric8.version>7.4.0</fabric8.version>
@@ -318,6 +320,45 @@
           <exclusion>
             <groupId>org.springframework</groupId>
             <artifactId>spring-oxm</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- These two use the versions that others bring of what they exclude. -->
+      <dependency>
+        <groupId>org.springframework.session</groupId>
+        <artifactId>spring-session-data-redis</artifactId>
+        <version>${spring-session.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.springframework.data</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-logging</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.redisson</groupId>
+        <artifactId>redisson</artifactId>
+        <version>${redisson.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.projectreactor</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>net.bytebuddy</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.yaml</groupId>
+            <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

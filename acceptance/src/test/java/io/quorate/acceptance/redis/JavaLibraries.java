@@ -22,15 +22,24 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.SyncTaskExecutor;
 import org.springframework.data.redis.connection.Message;
+import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.RedisTemplate;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.KeyExpirationEventMessageListener;
 import org.springframework.data.redis.listener.PatternTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.data.redis.serializer.RedisSerializer;
 import org.springframework.integration.redis.util.RedisLockRegistry;
+import org.springframework.session.FindByIndexNameSessionRepository;
+import org.springframework.session.Session;
+import org.springframework.session.data.redis.RedisIndexedSessionRepository;
+import org.springframework.session.data.redis.config.ConfigureNotifyKeyspaceEventsAction;
+import org.springframework.session.events.AbstractSessionEvent;
 
 /** Uses Java libraries as the instances of an application would, each instance through a URL of its own. */
 final class JavaLibraries implements AutoCloseable {
@@ -144,6 +153,63 @@ final class JavaLibraries implements AutoCloseable {
                             Stream.concat(Stream.of("payment"), orders.stream()).toList());
             assertThat(expired).containsOnlyOnce("__keyevent@" + database + "__:expired spring:session");
         });
+    }
+
+    /** One instance creates a user's sessions; another finds them, and learns of their deletion and expiry. */
+    void checkSpringSession() {
+        List<String> events = new CopyOnWriteArrayList<>();
+        RedisIndexedSessionRepository writer = sessionRepository(urls.getFirst());
+        RedisIndexedSessionRepository reader = sessionRepository(urls.getLast());
+        reader.setApplicationEventPublisher(event ->
+                events.add(event.getClass().getSimpleName() + " " + ((AbstractSessionEvent) event).getSessionId()));
+        RedisMessageListenerContainer container = listenerContainer(urls.getLast());
+        container.setTaskExecutor(new SimpleAsyncTaskExecutor());
+        container.addMessageListener(reader, ChannelTopic.of(reader.getSessionDeletedChannel()));
+        container.addMessageListener(reader, ChannelTopic.of(reader.getSessionExpiredChannel()));
+        container.addMessageListener(reader, PatternTopic.of(reader.getSessionCreatedChannelPrefix() + "*"));
+        container.start();
+
+        var kept = writer.createSession();
+        var deleted = writer.createSession();
+        var expiring = writer.createSession();
+        for (var session : List.of(kept, deleted, expiring)) {
+            session.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "ada");
+            writer.save(session);
+        }
+        await().atMost(TIMEOUT).until(() -> events.size() == 3);
+        assertThat(events).contains("SessionCreatedEvent " + kept.getId());
+        assertThat(reader.findByPrincipalName("ada")).containsOnlyKeys(kept.getId(), deleted.getId(), expiring.getId());
+
+        events.clear();
+        kept.changeSessionId();
+        kept.setAttribute("cart", List.of("book"));
+        writer.save(kept);
+        writer.deleteById(deleted.getId());
+        expiring.setMaxInactiveInterval(Duration.ofSeconds(1));
+        writer.save(expiring);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(events)
+                        .containsOnly(
+                                "SessionDeletedEvent " + deleted.getId(), "SessionExpiredEvent " + expiring.getId()));
+        assertThat(reader.findByPrincipalName("ada")).containsOnlyKeys(kept.getId());
+        Session found = Objects.requireNonNull(reader.findById(kept.getId()));
+        assertThat(found.<List<String>>getAttribute("cart")).containsExactly("book");
+    }
+
+    /** Configured as {@code @EnableRedisIndexedHttpSession} does, which itself needs a servlet container. */
+    private RedisIndexedSessionRepository sessionRepository(String url) {
+        LettuceConnectionFactory factory = connectionFactory(url);
+        try (RedisConnection connection = factory.getConnection()) {
+            new ConfigureNotifyKeyspaceEventsAction().configure(connection);
+        }
+        RedisTemplate<String, Object> template = new RedisTemplate<>();
+        template.setConnectionFactory(factory);
+        template.setKeySerializer(RedisSerializer.string());
+        template.setHashKeySerializer(RedisSerializer.string());
+        template.afterPropertiesSet();
+        RedisIndexedSessionRepository repository = new RedisIndexedSessionRepository(template);
+        repository.setDatabase(factory.getDatabase());
+        return repository;
     }
 
     /** Listeners run on the connection's thread, because the default of one thread per message reorders them. */

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -14,10 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,10 +28,13 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -48,6 +54,7 @@ class RedisProgramsIT {
     private static final int CLIENTS = 64;
     private static final int WRITES_PER_CLIENT = 10;
     private static final int PIPELINE_DEPTH = 100;
+    private static final int BENCHMARK_REQUESTS = 200;
 
     /** The duration of several leases. */
     private static final Duration RUNAWAY_DURATION = Duration.ofSeconds(4);
@@ -134,6 +141,40 @@ class RedisProgramsIT {
         try (JavaLibraries libraries = new JavaLibraries(urls(database))) {
             libraries.checkMessageListeners();
         }
+    }
+
+    /** These programs mostly wait, so they all start at once, each in a database of its own. */
+    @TestFactory
+    List<DynamicTest> programsThatUseCollectionsDoTheirJob() {
+        return List.of(
+                start("BullMQ", 1, urls -> ExternalPrograms.run("bullmq.cjs", urls)),
+                start("Bull", 3, urls -> ExternalPrograms.run("bull.cjs", urls)),
+                start("Celery", 4, urls -> ExternalPrograms.run("celery_tasks.py", urls)),
+                start("RQ", 5, urls -> ExternalPrograms.run("rq_jobs.py", urls)),
+                start("Sidekiq", 6, urls -> ExternalPrograms.run("sidekiq_jobs.rb", urls)),
+                start("socket.io's streams adapter", 7, urls -> ExternalPrograms.run("socket-io-streams.cjs", urls)),
+                start("Redisson", 8, RedissonObjects::check),
+                start("Spring Session", 9, urls -> {
+                    try (JavaLibraries libraries = new JavaLibraries(urls)) {
+                        libraries.checkSpringSession();
+                    }
+                }));
+    }
+
+    private static DynamicTest start(String name, int database, ThrowingConsumer<List<String>> program) {
+        CompletableFuture<Void> outcome = CompletableFuture.runAsync(
+                () -> assertThatCode(() -> program.accept(urls(database)))
+                        .as(name)
+                        .doesNotThrowAnyException(),
+                task -> Thread.ofPlatform().daemon().name(name).start(task));
+        return DynamicTest.dynamicTest(name, () -> outcome.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    @Test
+    void redisBenchmarkRunsItsDefaultTests() throws Exception {
+        assertThat(ExternalPrograms.benchmark(url("w1", 0), BENCHMARK_REQUESTS))
+                .contains("\"ZPOPMIN\"", "\"LRANGE_600 ", "\"MSET ")
+                .doesNotContain("WARNING");
     }
 
     @Test
