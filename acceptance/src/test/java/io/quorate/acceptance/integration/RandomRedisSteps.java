@@ -6,7 +6,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -15,9 +14,7 @@ import java.util.stream.IntStream;
 /**
  * Generates Redis commands, pipelines, transactions and scripts from a seed. A step is sent as one pipeline.
  *
- * <p>Commands come from templates. In a template, {@code <name>} is a random argument of that kind, {@code a|b} is one of
- * the alternatives, {@code +} joins words, and a leading {@code ?} makes an item optional. No key expires during a run, so
- * the replies do not depend on timing.
+ * <p>Commands come from {@link CommandTemplates}. No key expires during a run, so the replies do not depend on timing.
  */
 final class RandomRedisSteps {
 
@@ -133,11 +130,13 @@ final class RandomRedisSteps {
                             "a value that has more than forty-four bytes in it"));
 
     private final Random random;
+    private final CommandTemplates templates;
     private final int database;
     private long times;
 
     RandomRedisSteps(long seed, int database) {
         this.random = new Random(seed);
+        this.templates = new CommandTemplates(random, this::argument);
         this.database = database;
     }
 
@@ -221,27 +220,11 @@ final class RandomRedisSteps {
         if (database > 0 && random.nextInt(30) == 0) {
             return expand("DBSIZE|KEYS+<key>|KEYS+*[a]|SCAN+0+MATCH+*b+COUNT+100");
         }
-        List<String> words = expand(pick(random.nextInt(3) == 0 ? READS : WRITES));
-        switch (random.nextInt(60)) {
-            case 0 -> words.set(0, words.getFirst().toLowerCase(Locale.ROOT));
-            case 1 -> words.add("{t}a");
-            case 2 -> words.subList(Math.max(1, words.size() - 1), words.size()).clear();
-            default -> {}
-        }
-        return words;
+        return templates.expandWithMistakes(pick(random.nextInt(3) == 0 ? READS : WRITES));
     }
 
     private List<String> expand(String template) {
-        List<String> words = new ArrayList<>();
-        for (String item : template.split(" ", -1)) {
-            if (!item.startsWith("?") || random.nextBoolean()) {
-                for (String word :
-                        pick(List.of(item.replace("?", "").split("\\|"))).split("\\+", -1)) {
-                    words.add(argument(word));
-                }
-            }
-        }
-        return words;
+        return templates.expand(template);
     }
 
     private String argument(String word) {
@@ -273,6 +256,6 @@ final class RandomRedisSteps {
     }
 
     private <T> T pick(List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
+        return templates.pick(choices);
     }
 }

@@ -30,6 +30,11 @@ class RedisDifferentialIT {
 
     private static final int MAX_REPORTED = 30;
 
+    private static final String END_OF_STEP = "end-of-step";
+
+    /** The steps on a collection at each of its three sizes. */
+    private static final int STEPS_AT_SIZE = 10;
+
     /** The known differences, each with commands whose last replies differ. The random steps avoid them. */
     private static final String DIFFERENCES = """
             a key cannot be empty                      | GET ''
@@ -42,6 +47,7 @@ class RedisDifferentialIT {
             COPY stays within its database             | SET a 1; COPY a b DB 2
             WATCH misses a key that came and went      | WATCH a; SET a 1; DEL a; MULTI; EXEC
             WATCH sees a failed BITFIELD add bytes     | WATCH a; BITFIELD a OVERFLOW FAIL SET u1 0 2; MULTI; EXEC
+            WATCH sees a change of a consumer group    | XADD a 1 f v; WATCH a; XGROUP CREATE a g 0; MULTI; EXEC
             a transaction cannot change the database   | MULTI; SELECT 2; EXEC
             a transaction cannot list database 0       | SELECT 0; MULTI; DBSIZE; EXEC
             a transaction cannot flush                 | MULTI; FLUSHDB
@@ -81,9 +87,10 @@ class RedisDifferentialIT {
             compare(commands, parse(commands));
         }
 
-        void compare(String description, List<List<String>> step) throws IOException {
-            List<String> expected = redis.pipeline(step);
-            List<String> actual = quorate.pipeline(step);
+        /** Returns the replies. */
+        List<String> compare(String description, List<List<String>> step) throws IOException {
+            List<String> expected = CanonicalReplies.of(step, redis.pipeline(step));
+            List<String> actual = CanonicalReplies.of(step, quorate.pipeline(step));
             for (int index = 0; index < step.size(); index++) {
                 boolean readsTime = READS_TIME
                         .matcher((step.get(index).getFirst().matches("EXEC|EVALSHA.*") ? step : step.get(index))
@@ -99,11 +106,19 @@ class RedisDifferentialIT {
                                     escaped(reply)));
                 }
             }
+            return actual;
         }
 
-        /** Compares the messages up to the one that contains the marker. */
-        void compareMessages(String description, String marker) throws IOException {
-            assertThat(messages(quorate, marker)).as(description).isEqualTo(messages(redis, marker));
+        /** Also compares the messages that the step causes. The subscriber must receive the channel {@code {t}end}. */
+        List<String> compareWithMessages(String description, List<List<String>> step, Both subscriber)
+                throws IOException {
+            List<String> replies = compare(description, step);
+            redis.call("PUBLISH {t}end " + END_OF_STEP);
+            quorate.call("PUBLISH {t}end " + END_OF_STEP);
+            assertThat(messages(subscriber.quorate))
+                    .as("%s: %s", description, step)
+                    .isEqualTo(messages(subscriber.redis));
+            return replies;
         }
 
         @Override
@@ -163,14 +178,56 @@ class RedisDifferentialIT {
                     "PUBSUB NUMSUB {t}news {t}other; PUBSUB SHARDNUMSUB {t}other; PUBSUB NUMPAT; PUBSUB CHANNELS *news";
             awaitOnEveryWorker(counts);
             for (int step = 0; step < STEPS; step++) {
-                List<List<String>> commands = new ArrayList<>(steps.next());
-                commands.add(List.of("PUBLISH", "{t}end", "end of step"));
-                client.compare("seed " + SEED + ", step " + step, commands);
-                subscriber.compareMessages("seed " + SEED + ", step " + step + ": " + commands, "end of step");
+                client.compareWithMessages("seed " + SEED + ", step " + step, steps.next(), subscriber);
             }
             subscriber.compare("PUNSUBSCRIBE; SUNSUBSCRIBE; UNSUBSCRIBE {t}news; UNSUBSCRIBE");
             awaitOnEveryWorker(counts);
         }
+    }
+
+    /**
+     * A collection is in turn small, large and sparse. A page holds at most 512 bytes, so a thousand elements need dozens
+     * of pages, which are merged when a few dozen elements remain.
+     */
+    @ParameterizedTest(name = "{0}, database {1}, RESP{2}")
+    @CsvSource({
+        "HASH, 0, 2",
+        "HASH, 1, 3",
+        "LIST, 0, 3",
+        "LIST, 1, 2",
+        "SET, 0, 2",
+        "SET, 1, 3",
+        "ZSET, 0, 3",
+        "ZSET, 1, 2",
+        "STREAM, 0, 2",
+        "STREAM, 1, 3"
+    })
+    void collectionsBehaveAsInRedis(CollectionCommands type, int database, int protocol) throws IOException {
+        RandomCollectionSteps steps = new RandomCollectionSteps(SEED * 100 + database * 10L + protocol, type);
+        try (Both client = Both.open(protocol, database, protocol);
+                Both subscriber = Both.open(4, 0, protocol)) {
+            client.compare("FLUSHALL; CONFIG SET notify-keyspace-events EAn");
+            subscriber.compare("SUBSCRIBE {t}end; PSUBSCRIBE __key*");
+            for (int round = 0; round < Math.ceilDiv(STEPS, 10 * STEPS_AT_SIZE); round++) {
+                String description = "seed " + SEED + ", round " + round;
+                client.compareWithMessages(description, parse("DEL {t}a"), subscriber);
+                for (int step = 0; step < 3 * STEPS_AT_SIZE; step++) {
+                    if (step == STEPS_AT_SIZE || step == 2 * STEPS_AT_SIZE) {
+                        assertThat(length(client.compareWithMessages(description, steps.grow(), subscriber)))
+                                .isGreaterThan(1_000);
+                    }
+                    if (step == 2 * STEPS_AT_SIZE) {
+                        assertThat(length(client.compareWithMessages(description, steps.thin(), subscriber)))
+                                .isBetween(20, 60);
+                    }
+                    client.compareWithMessages(description + ", step " + step, steps.next(), subscriber);
+                }
+            }
+        }
+    }
+
+    private static int length(List<String> replies) {
+        return Integer.parseInt(replies.getFirst().strip().substring(1));
     }
 
     /** Workers learn of each other's subscriptions asynchronously. */
@@ -217,11 +274,11 @@ class RedisDifferentialIT {
         return text.replace("\r", "\\r").replace("\n", "\\n").replace("\0", "\\0");
     }
 
-    private static List<String> messages(RespConnection subscriber, String marker) throws IOException {
+    private static List<String> messages(RespConnection subscriber) throws IOException {
         List<String> messages = new ArrayList<>();
         do {
             messages.add(subscriber.read());
-        } while (!messages.getLast().contains(marker));
+        } while (!messages.getLast().contains(END_OF_STEP));
         return messages;
     }
 

@@ -2,7 +2,9 @@ package io.quorate.core.redis.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.redis.command.CommandFixture;
+import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,19 @@ class SortedSetCommandsTest {
         redis.call("ZADD z " + given + " m");
         assertThat(redis.call("ZSCORE z m")).isEqualTo(printed);
         assertThat(redis.call("ZRANGE z 0 0 WITHSCORES")).isEqualTo("m " + printed);
+    }
+
+    @Test
+    void theStoredFormOfAScoreNeverChanges() {
+        assertThat(HexFormat.of()
+                        .formatHex(
+                                new ScoredSet.Entry(Bytes.utf8("m"), 1.5).key().toArray()))
+                .isEqualTo("bff80000000000006d");
+        assertThat(HexFormat.of()
+                        .formatHex(new ScoredSet.Entry(Bytes.EMPTY, -1.5).key().toArray()))
+                .isEqualTo("4007ffffffffffff");
+        assertThat(ScoredSet.decode(Bytes.wrap(HexFormat.of().parseHex("3ff8"))))
+                .isEqualTo(1.5);
     }
 
     @Test

@@ -1,0 +1,175 @@
+package io.quorate.acceptance.integration;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Removes from the replies of commands on collections what Redis leaves unspecified, and what changed after Redis 7.0. */
+final class CanonicalReplies {
+
+    /** Redis 7.0 prints 17 digits. It keeps the sign of a zero only in a large set. */
+    private static final Pattern INEXACT_SCORE = Pattern.compile("-0|-?\\d{17,}|-?\\d+(\\.\\d+(e[+-]\\d+)?|e[+-]\\d+)");
+
+    /** The fields of XINFO that describe Redis's memory or depend on the clock. */
+    private static final Set<String> IGNORED_FIELDS =
+            Set.of("radix-tree-keys", "radix-tree-nodes", "idle", "inactive", "seen-time", "active-time");
+
+    /** Generated idle times are multiples of this. */
+    private static final long IDLE_UNIT_MILLIS = 100_000_000;
+
+    /** @param text the content of a scalar, or -1 for a null */
+    private record Node(char type, String text, List<Node> items) {
+
+        Node with(List<Node> others) {
+            return new Node(type, text, others);
+        }
+
+        Node withItem(int index, UnaryOperator<Node> change) {
+            return with(IntStream.range(0, items.size())
+                    .mapToObj(at -> at == index ? change.apply(items.get(at)) : items.get(at))
+                    .toList());
+        }
+
+        /** Changes this node and all below it. */
+        Node deeply(UnaryOperator<Node> change) {
+            return change.apply(
+                    with(items.stream().map(item -> item.deeply(change)).toList()));
+        }
+
+        Node withText(String other) {
+            return new Node(type, other, items);
+        }
+
+        @Override
+        public String toString() {
+            return type + text + (items.isEmpty() ? "" : items.size()) + "\r\n"
+                    + items.stream().map(Node::toString).collect(Collectors.joining());
+        }
+    }
+
+    private final String encoded;
+    private int position;
+
+    private CanonicalReplies(String encoded) {
+        this.encoded = encoded;
+    }
+
+    /** Returns the replies to a pipeline, in a form that can be compared. */
+    static List<String> of(List<List<String>> commands, List<String> replies) {
+        List<String> results = new ArrayList<>();
+        List<List<String>> queued = new ArrayList<>();
+        for (int index = 0; index < commands.size(); index++) {
+            List<String> command = commands.get(index);
+            Node reply = new CanonicalReplies(replies.get(index)).parse();
+            if (replies.get(index).equals("+QUEUED\r\n")) {
+                queued.add(command);
+            } else if (command.getFirst().equals("EXEC")) {
+                Deque<List<String>> calls = new ArrayDeque<>(queued);
+                reply = reply.with(reply.items().stream()
+                        .map(item -> canonical(calls.pop(), item))
+                        .toList());
+                queued.clear();
+            } else {
+                reply = canonical(command, reply);
+            }
+            results.add(reply.toString());
+        }
+        return results;
+    }
+
+    private Node parse() {
+        char type = encoded.charAt(position);
+        int end = encoded.indexOf("\r\n", position);
+        String line = encoded.substring(position + 1, end);
+        position = end + 2;
+        if ("$=*~>%".indexOf(type) < 0 || line.equals("-1")) {
+            return new Node(line.equals("-1") && type == '$' ? 'n' : type, line, List.of());
+        }
+        int count = Integer.parseInt(line);
+        if (type == '$' || type == '=') {
+            position += count + 2;
+            return new Node(type, encoded.substring(end + 2, position - 2), List.of());
+        }
+        return new Node(
+                type,
+                "",
+                IntStream.range(0, type == '%' ? 2 * count : count)
+                        .mapToObj(_ -> parse())
+                        .toList());
+    }
+
+    private static Node canonical(List<String> command, Node given) {
+        String name = command.getFirst().toUpperCase(Locale.ROOT);
+        Node reply = name.matches("B?Z.*") ? given.deeply(CanonicalReplies::score) : given;
+        return switch (name) {
+            case "EVAL" -> command.contains(RandomCollectionSteps.SCRIPT) ? ofScript(command, reply) : reply;
+            case "HKEYS", "HVALS", "SMEMBERS", "SUNION", "SINTER", "SDIFF" -> sorted(reply, 1);
+            case "HGETALL" -> sorted(reply, 2);
+            case "SSCAN" -> reply.withItem(1, items -> sorted(items, 1));
+            case "HSCAN", "ZSCAN" -> reply.withItem(1, items -> sorted(items, 2));
+            case "HRANDFIELD", "SRANDMEMBER", "ZRANDMEMBER", "SPOP" ->
+                reply.deeply(node -> node.type() == '$' || node.type() == ',' ? node.withText("random") : node);
+            case "XPENDING" ->
+                command.size() > 3
+                        ? reply.with(reply.items().stream()
+                                .map(CanonicalReplies::pending)
+                                .toList())
+                        : reply;
+            case "XREAD", "XREADGROUP" ->
+                reply.text().startsWith("ERR Unbalanced") ? reply.withText("ERR Unbalanced") : reply;
+            case "XINFO" -> reply.deeply(CanonicalReplies::information);
+            default -> reply;
+        };
+    }
+
+    private static Node ofScript(List<String> command, Node reply) {
+        List<Node> replies = new ArrayList<>();
+        List<String> rest = command.subList(5, command.size());
+        for (Node item : reply.items()) {
+            List<String> call = rest.subList(0, rest.indexOf(";"));
+            replies.add(item.withItem(0, only -> canonical(call, only)));
+            rest = rest.subList(call.size() + 1, rest.size());
+        }
+        return reply.with(replies);
+    }
+
+    private static Node score(Node node) {
+        return INEXACT_SCORE.matcher(node.text()).matches()
+                ? node.withText(
+                        Double.toString(Double.parseDouble(node.text()) + 0.0).replaceFirst("^0.0$", "0"))
+                : node;
+    }
+
+    /** Sorts the items in groups of a size. */
+    private static Node sorted(Node reply, int size) {
+        return reply.with(IntStream.range(0, reply.items().size() / size)
+                .mapToObj(group -> reply.items().subList(group * size, (group + 1) * size))
+                .sorted(Comparator.comparing(group -> group.getFirst().text()))
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    private static Node pending(Node entry) {
+        return entry.withItem(2, idle -> idle.withText(Long.toString(Long.parseLong(idle.text()) / IDLE_UNIT_MILLIS)));
+    }
+
+    private static Node information(Node node) {
+        if (node.type() == ':' && node.text().matches("\\d{13}")) {
+            return node.withText("time");
+        }
+        List<Node> items = node.items();
+        return node.with(IntStream.range(0, items.size())
+                .filter(index ->
+                        !IGNORED_FIELDS.contains(items.get(index - index % 2).text()))
+                .mapToObj(items::get)
+                .toList());
+    }
+}
