@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
@@ -45,22 +46,60 @@ class MigrationIT {
             String command =
                     "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
 
-            assertThat(programs.start("dry", Map.of(), Programs.words(command + " --dry-run"))
-                            .onExit()
-                            .join()
-                            .exitValue())
-                    .isEqualTo(2);
-            assertThat(programs.printed("dry"))
-                    .contains("it is a hash", "Database 3 also has keys")
+            assertThat(printed(programs, "", command + " --as-json", 0))
+                    .contains("Database 3 also has keys")
                     .doesNotContain("secret");
-            assertThat(values(cluster)).isEmpty();
-            programs.run(Programs.words(command + " --as-json"));
-
             assertThat(values(cluster)).isEqualTo(wanted);
             assertThat(cluster.client().list(ListOptions.of(Bytes.EMPTY)).stream()
                             .flatMapToLong(each -> each.expiresMillis().stream()))
                     .hasSize(KEYS / 2)
                     .allMatch(millis -> Math.abs(millis - endMillis) < 30_000);
+
+            assertEveryTypeAndDatabaseIsImported(cluster, programs, command);
+        }
+    }
+
+    private void assertEveryTypeAndDatabaseIsImported(TestCluster cluster, Programs programs, String command)
+            throws IOException {
+        try (Jedis source = new Jedis("127.0.0.1", port);
+                Jedis copy =
+                        new Jedis(HostAndPort.from(cluster.redisAddress("w1").replace("redis://", "")))) {
+            source.auth("secret");
+            source.flushDB();
+            source.select(3);
+            source.eval("""
+                for i = 1, 1200 do
+                  redis.call('HSET', 'hash', i, '\\255' .. i)
+                  redis.call('RPUSH', 'list', i)
+                  redis.call('SADD', 'set', i)
+                  redis.call('ZADD', 'zset', i / 8, i)
+                  redis.call('XADD', 'stream', i, 'f', i)
+                end
+                redis.call('EXPIRE', 'list', 3600)
+                redis.call('XGROUP', 'CREATE', 'stream', 'g', 0)
+                redis.call('XREADGROUP', 'GROUP', 'g', 'c', 'COUNT', 1100, 'STREAMS', 'stream', '>')
+                redis.call('XDEL', 'stream', 7, 1200)
+                """);
+            programs.run(Programs.words(command));
+
+            copy.select(3);
+            for (String read : List.of(
+                    "GET other",
+                    "HLEN hash",
+                    "HGET hash 1200",
+                    "LRANGE list 0 -1",
+                    "SCARD set",
+                    "ZRANGE zset 0 -1 WITHSCORES",
+                    "XRANGE stream - +",
+                    "XPENDING stream g",
+                    "XINFO GROUPS stream",
+                    "XADD stream 1200-* f v")) {
+                String script = "return redis.call('" + read.replace(" ", "','") + "')";
+                assertThat(copy.eval(script)).as(read).isEqualTo(source.eval(script));
+            }
+            assertThat(copy.ttl("list")).isBetween(3_000L, 3_700L);
+            copy.select(0);
+            assertThat(copy.keys("{redis:*")).as("the database is marked").isEmpty();
         }
     }
 

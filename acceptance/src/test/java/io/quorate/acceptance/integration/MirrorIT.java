@@ -6,15 +6,20 @@ import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
+import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.client.CountResult;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** {@code quorate mirror} between two clusters. */
@@ -55,6 +60,8 @@ class MirrorIT {
             assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date");
             assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
 
+            assertCollectionsAreCopiedOnlyOneWay(a, b, programs, mirror);
+
             here.kill("w1");
             Process waiting = programs.start("once", Map.of(), Programs.words(mirror + " --once"));
             Programs.eventually(() -> assertThat(programs.printed("once")).contains("behind"));
@@ -62,6 +69,28 @@ class MirrorIT {
             assertThat(waiting.onExit().join().exitValue()).isNotZero();
             assertThat(programs.printed("once")).contains("Interrupted");
         }
+    }
+
+    private static void assertCollectionsAreCopiedOnlyOneWay(
+            QuorateClient a, QuorateClient b, Programs programs, String bothWays) throws IOException {
+        Bytes key = Bytes.utf8("queue");
+        String oneWay = bothWays.replace("--both-ways", "--prefix queue --state one-way");
+        Process running = programs.start("one-way", Map.of(), Programs.words(oneWay));
+        for (String version : List.of("first", "second")) {
+            List<Element> list = Collections.nCopies(600, Element.of(Element.Kind.VALUE, Bytes.utf8(version)));
+            a.putCollection(key, list, Condition.ALWAYS, Lifetime.FOREVER);
+            Programs.eventually(() -> assertThat(b.elements(key, Optional.empty(), 1_000))
+                    .isInstanceOfSatisfying(
+                            ElementsResult.Page.class,
+                            page -> assertThat(page.elements()).isEqualTo(list)));
+        }
+        Process refusing = programs.start("refusing", Map.of(), Programs.words(bothWays + " --once"));
+        assertThat(refusing.onExit().join().exitValue()).isEqualTo(2);
+        assertThat(programs.printed("refusing")).contains("two-way mirror cannot", "The key is queue");
+
+        a.delete(key);
+        Programs.eventually(() -> assertThat(b.count(key)).isEqualTo(new CountResult.Counted(0)));
+        running.destroyForcibly().onExit().join();
     }
 
     private static QuorateClient client(TestCluster cluster) {

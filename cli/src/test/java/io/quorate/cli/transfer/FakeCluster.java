@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
@@ -50,6 +51,9 @@ final class FakeCluster implements AutoCloseable {
     /** A batch with a matching body is rejected as a whole. */
     Predicate<String> tooLarge = _ -> false;
 
+    /** Returns the status and body of the response to a request for a collection, given its target and body. */
+    BiFunction<String, String, Map.Entry<Integer, String>> collections = (_, _) -> Map.entry(404, "");
+
     final QuorateClient client;
     private final HttpServer server;
 
@@ -72,6 +76,11 @@ final class FakeCluster implements AutoCloseable {
 
     private synchronized void handle(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        if (exchange.getRequestURI().getPath().startsWith("/collections/")) {
+            var response = collections.apply(exchange.getRequestURI().toString(), body);
+            respond(exchange, response.getKey(), response.getValue());
+            return;
+        }
         if (!body.isEmpty()) {
             batches.add(MAPPER.readTree(body).path("items").size());
         }

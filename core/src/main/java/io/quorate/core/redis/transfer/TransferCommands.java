@@ -142,6 +142,7 @@ public final class TransferCommands {
         Elements.append(collection, elements);
         long ttlMillis = isLast ? arguments.integer(5) : StagingKeys.TTL_MILLIS;
         long expiresMillis = ttlMillis > 0 ? keyspace.nowMillis() + ttlMillis : arguments.integer(6);
+        keyspace.delete(target);
         Bytes owner = staged.isPresent() ? source : target;
         keyspace.save(owner, collection);
         Value value = keyspace.valueFor(owner, target, true);
