@@ -1,8 +1,6 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Command;
-import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
@@ -11,7 +9,6 @@ import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.KeyRanges;
-import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One database as a {@link Unit} sees it: the keys of a partition, overlaid with the unit's own changes. Keys are read
  * on first use, so a command that only overwrites a key never reads it. Nothing takes effect until the caller commits the
- * {@link #cells} and {@link #publications}.
+ * {@link #usedKeys} and {@link #publications}.
  *
  * <p>Commands use their client's keys, without the prefix of the database, and Unix times.
  */
@@ -49,93 +46,14 @@ public final class Keyspace {
         public static final Page EMPTY = new Page(List.of(), Optional.empty());
     }
 
-    /** The stored data. A gateway below feature level 4 supplies only records. */
-    public interface Partition {
-
-        /** Returns the unexpired record of a stored key, with its expiry as a Unix time. */
-        Optional<Record> unexpired(Bytes storedKey);
-
-        /** Returns about {@code limit} unexpired keys with the prefix, starting at {@code from}. */
-        default Page page(Bytes prefix, Bytes from, int limit) {
-            throw new IllegalStateException("only a leader lists keys");
-        }
-
-        /** Returns the content of a collection's page; empty if it has to be loaded first. */
-        default Optional<Bytes> collectionPage(Bytes pageKey) {
-            throw new IllegalStateException("only a leader reads collections");
-        }
-
-        /** Returns the next random number. A unit that runs again gets the same ones, and so needs the same pages. */
-        default int randomSeed() {
-            return 0;
-        }
-
-        /** Returns an unused {@linkplain PageKeys ID} for pages. */
-        default Bytes newCollectionId(Bytes databasePrefix) {
-            throw new IllegalStateException("only a leader stores collections");
-        }
-    }
-
     /** The pages that a unit lists. Each may have to be loaded, after which the unit runs again. */
     public static final int MAX_PAGES = 64;
 
-    /** A key that the unit has used. */
-    public static final class Cell {
-        private final Bytes storedKey;
-        private boolean isRead;
-        private Optional<Record> before = Optional.empty();
-        private boolean isChanged;
-        private @Nullable Value value;
-        private Lifetime lifetime = new Lifetime.Keep();
-
-        private Cell(Bytes storedKey) {
-            this.storedKey = storedKey;
-        }
-
-        public Bytes storedKey() {
-            return storedKey;
-        }
-
-        /** Whether the unit depends on the record that the key had before. */
-        public boolean isRead() {
-            return isRead;
-        }
-
-        /** Whether the key must be written. A key that was created and deleted again need not. */
-        public boolean isChanged() {
-            return isChanged && (value != null || !isRead || before.isPresent());
-        }
-
-        /** Whether the unit stores a collection, or deletes one. */
-        public boolean changesCollection() {
-            Value subject = value == null ? before.map(Record::value).orElse(null) : value;
-            return subject != null && CollectionType.of(subject).isPresent();
-        }
-
-        /** Returns the write that commits a changed key. */
-        public Command write(Condition condition) {
-            return value == null
-                    ? new Command.Delete(storedKey, condition)
-                    : new Command.Put(storedKey, value, condition, lifetime);
-        }
-
-        private long changedBytes() {
-            return isChanged
-                    ? Budget.CHANGE_BYTES
-                            + storedKey.length()
-                            + (value == null
-                                    ? 0L
-                                    : value.bytes().length()
-                                            + value.contentType().length())
-                    : 0;
-        }
-    }
-
     private final Context context;
-    private final Partition partition;
+    private final PartitionView partition;
     private final PageOverlay collectionPages;
     private final Budget budget = new Budget();
-    private final Map<Bytes, Cell> cells = new LinkedHashMap<>();
+    private final Map<Bytes, UsedKey> usedKeys = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
     private KeyRanges cleared = KeyRanges.NONE;
     private int listedPages;
@@ -145,7 +63,7 @@ public final class Keyspace {
     private long changedBytes;
     private long touchedBytes;
 
-    public Keyspace(Context context, Partition partition) {
+    public Keyspace(Context context, PartitionView partition) {
         this.context = context;
         this.partition = partition;
         this.collectionPages = new PageOverlay(partition, budget);
@@ -163,7 +81,7 @@ public final class Keyspace {
         return context.nowMillis();
     }
 
-    /** See {@link Partition#randomSeed}. */
+    /** See {@link PartitionView#randomSeed}. */
     public int randomSeed() {
         return partition.randomSeed();
     }
@@ -262,21 +180,21 @@ public final class Keyspace {
 
     /** Returns the key's expiry time, or {@link Record#NEVER}. */
     public long expiresMillis(Bytes key) {
-        Cell cell = current(key);
-        return cell.lifetime.expiresMillis(nowMillis(), cell.before);
+        UsedKey used = current(key);
+        return used.lifetime.expiresMillis(nowMillis(), used.before);
     }
 
     /** Returns the revision that a stored key had before this unit, or {@link Revision#NONE}. */
     public Revision revision(Bytes storedKey) {
         hasRevealedRevision = true;
-        return read(cell(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
+        return read(use(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
     }
 
     public boolean hasRevealedRevision() {
         return hasRevealedRevision;
     }
 
-    /** Lists keys of a database other than 0; see {@link Partition#page}. Returns a last page once the budget is exceeded. */
+    /** Lists keys of a database other than 0; see {@link PartitionView#page}. Returns a last page once the budget is exceeded. */
     public Page page(Bytes prefix, Bytes from, int limit) {
         int database = context.database();
         Bytes storedPrefix = Databases.stored(database, prefix);
@@ -291,18 +209,18 @@ public final class Keyspace {
         }
         Page stored = partition.page(storedPrefix, start, limit);
         Set<Bytes> keys = new TreeSet<>(stored.keys());
-        for (Cell cell : cells.values()) {
-            Bytes key = cell.storedKey;
-            if (cell.isChanged && cell.value == null) {
+        for (UsedKey used : usedKeys.values()) {
+            Bytes key = used.storedKey;
+            if (used.isChanged && used.value == null) {
                 keys.remove(key);
-            } else if (cell.isChanged
+            } else if (used.isChanged
                     && key.startsWith(storedPrefix)
                     && key.compareTo(start) >= 0
                     && stored.next().map(next -> key.compareTo(next) < 0).orElse(true)) {
                 keys.add(key);
             }
         }
-        budget.charge(cells.size());
+        budget.charge(usedKeys.size());
         listedKeys += keys.size();
         touchedBytes += (long) keys.size() * Budget.CHANGE_BYTES;
         if (listedKeys > Budget.MAX_KEYS) {
@@ -324,19 +242,19 @@ public final class Keyspace {
         }
         markDatabase();
         if (lifetime instanceof Lifetime.Keep) {
-            Cell cell = current(key);
-            change(cell, value, cell.value == null ? Lifetime.FOREVER : cell.lifetime);
+            UsedKey used = current(key);
+            change(used, value, used.value == null ? Lifetime.FOREVER : used.lifetime);
         } else {
-            change(cell(Databases.stored(context.database(), key)), value, lifetime);
+            change(use(Databases.stored(context.database(), key)), value, lifetime);
         }
     }
 
     /** Deletes a key; returns whether it existed. */
     public boolean delete(Bytes key) {
-        Cell cell = current(key);
-        boolean existed = cell.value != null;
+        UsedKey used = current(key);
+        boolean existed = used.value != null;
         if (existed) {
-            change(cell, null, Lifetime.FOREVER);
+            change(used, null, Lifetime.FOREVER);
         }
         return existed;
     }
@@ -355,7 +273,7 @@ public final class Keyspace {
         KeyRanges others = KeyRanges.NONE;
         for (int other = 1; other < Databases.COUNT; other++) {
             Bytes prefix = Databases.prefix(other);
-            Value marker = isInPartition.test(prefix) ? read(cell(prefix)).value : null;
+            Value marker = isInPartition.test(prefix) ? read(use(prefix)).value : null;
             if (marker != null && Databases.isMarker(prefix, marker)) {
                 others = others.union(new KeyRanges(List.of(prefix, Databases.end(other))));
             }
@@ -391,11 +309,11 @@ public final class Keyspace {
         }
         int others = publications.size();
         long bytes = 0;
-        for (Cell cell : cells.values()) {
-            if (cell.isChanged() && bytes <= Budget.MAX_READ_BYTES) {
-                bytes += partition.unexpired(cell.storedKey).map(Record::bytes).orElse(0L);
-                if (isExpired.test(cell.storedKey)) {
-                    context.events().expired(cell.storedKey).forEach(this::add);
+        for (UsedKey used : usedKeys.values()) {
+            if (used.isChanged() && bytes <= Budget.MAX_READ_BYTES) {
+                bytes += partition.unexpired(used.storedKey).map(Record::bytes).orElse(0L);
+                if (isExpired.test(used.storedKey)) {
+                    context.events().expired(used.storedKey).forEach(this::add);
                 }
             }
         }
@@ -410,15 +328,15 @@ public final class Keyspace {
      */
     public void releasePages(Function<Bytes, Optional<Value>> replaced) {
         Set<Bytes> owned = new LinkedHashSet<>();
-        for (Cell cell : cells.values()) {
-            if (cell.isChanged() && !budget.isExceeded()) {
-                Optional<Value> before = replaced.apply(cell.storedKey);
-                if (before.isPresent() && cell.before.isEmpty()) {
+        for (UsedKey used : usedKeys.values()) {
+            if (used.isChanged() && !budget.isExceeded()) {
+                Optional<Value> before = replaced.apply(used.storedKey);
+                if (before.isPresent() && used.before.isEmpty()) {
                     budget.countRead(before.get().bytes().length(), null);
                 }
                 before.map(StoredCollection::idOf).filter(id -> !id.isEmpty()).ifPresent(droppedIds::add);
-                if (cell.value != null && cell.changesCollection()) {
-                    owned.add(StoredCollection.idOf(cell.value));
+                if (used.value != null && used.changesCollection()) {
+                    owned.add(StoredCollection.idOf(used.value));
                 }
             }
         }
@@ -441,13 +359,13 @@ public final class Keyspace {
     }
 
     /** The keys that the unit has used, in the order of first use. */
-    public Collection<Cell> cells() {
-        return cells.values();
+    public Collection<UsedKey> usedKeys() {
+        return usedKeys.values();
     }
 
     /** Whether the unit does more than delete keys and publish messages. */
     public boolean storesValues() {
-        return cells.values().stream().anyMatch(cell -> cell.isChanged && cell.value != null);
+        return usedKeys.values().stream().anyMatch(used -> used.isChanged && used.value != null);
     }
 
     public List<Publication> publications() {
@@ -466,7 +384,7 @@ public final class Keyspace {
 
     private void markDatabase() {
         if (context.database() > 0) {
-            Cell marker = read(cell(Databases.prefix(context.database())));
+            UsedKey marker = read(use(Databases.prefix(context.database())));
             if (marker.value == null) {
                 change(marker, Databases.MARKER, Lifetime.FOREVER);
             } else if (!Databases.isMarker(marker.storedKey, marker.value)) {
@@ -476,40 +394,40 @@ public final class Keyspace {
         }
     }
 
-    private Cell current(Bytes key) {
-        Cell cell = cell(Databases.stored(context.database(), key));
-        return cell.isChanged ? cell : read(cell);
+    private UsedKey current(Bytes key) {
+        UsedKey used = use(Databases.stored(context.database(), key));
+        return used.isChanged ? used : read(used);
     }
 
-    private Cell cell(Bytes storedKey) {
-        Cell cell = cells.computeIfAbsent(storedKey, Cell::new);
-        if (cells.size() > Budget.MAX_KEYS) {
+    private UsedKey use(Bytes storedKey) {
+        UsedKey used = usedKeys.computeIfAbsent(storedKey, UsedKey::new);
+        if (usedKeys.size() > Budget.MAX_KEYS) {
             budget.exceed("a command, transaction or script can use at most " + Budget.MAX_KEYS + " keys");
         }
-        return cell;
+        return used;
     }
 
-    private Cell read(Cell cell) {
-        if (cell.isRead || budget.isExceeded()) {
-            return cell;
+    private UsedKey read(UsedKey used) {
+        if (used.isRead || budget.isExceeded()) {
+            return used;
         }
-        cell.isRead = true;
-        cell.before = partition.unexpired(cell.storedKey);
-        if (cell.before.isPresent()) {
-            Value stored = cell.before.get().value();
-            cell.value = cell.isChanged ? cell.value : stored;
+        used.isRead = true;
+        used.before = partition.unexpired(used.storedKey);
+        if (used.before.isPresent()) {
+            Value stored = used.before.get().value();
+            used.value = used.isChanged ? used.value : stored;
             budget.countRead(stored.bytes().length(), null);
         }
-        return cell;
+        return used;
     }
 
-    private void change(Cell cell, @Nullable Value value, Lifetime lifetime) {
-        long before = cell.changedBytes();
-        cell.isChanged = true;
-        cell.value = value;
-        cell.lifetime = lifetime;
-        touchedBytes += cell.changedBytes();
-        countChange(cell.changedBytes() - before);
+    private void change(UsedKey used, @Nullable Value value, Lifetime lifetime) {
+        long before = used.changedBytes();
+        used.isChanged = true;
+        used.value = value;
+        used.lifetime = lifetime;
+        touchedBytes += used.changedBytes();
+        countChange(used.changedBytes() - before);
     }
 
     private void countChange(long bytes) {

@@ -19,7 +19,7 @@ public final class PageOverlay implements PageSource {
     /** What a returned element counts toward the work of a script or transaction. */
     private static final int ELEMENT_BYTES = 32;
 
-    private final Keyspace.Partition partition;
+    private final PartitionView partition;
     private final Budget budget;
     private final Map<Bytes, Bytes> read = new LinkedHashMap<>();
 
@@ -31,7 +31,7 @@ public final class PageOverlay implements PageSource {
     private long changedBytes;
     private boolean hasMissed;
 
-    PageOverlay(Keyspace.Partition partition, Budget budget) {
+    PageOverlay(PartitionView partition, Budget budget) {
         this.partition = partition;
         this.budget = budget;
     }

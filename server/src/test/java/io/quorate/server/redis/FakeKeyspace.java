@@ -37,12 +37,14 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.replica.table.KeyTable;
@@ -290,10 +292,10 @@ final class FakeKeyspace implements WorkerService {
                         .removeIf(
                                 key -> keyspace.cleared().contains(key) && partitioning.of(key) == request.partition());
                 keyspace.collectionPages().forEachChange(collectionPages::put);
-                for (Keyspace.Cell cell : keyspace.cells()) {
-                    if (cell.isChanged()) {
+                for (UsedKey used : keyspace.usedKeys()) {
+                    if (used.isChanged()) {
                         index++;
-                        apply(cell.write(Condition.ALWAYS));
+                        apply(used.write(Condition.ALWAYS));
                     }
                 }
                 if (published.addAll(keyspace.publications())) {
@@ -305,7 +307,7 @@ final class FakeKeyspace implements WorkerService {
     }
 
     /** Never drops pages. */
-    private final class Stored implements Keyspace.Partition {
+    private final class Stored implements PartitionView {
         @Override
         public Optional<Record> unexpired(Bytes storedKey) {
             return current(storedKey);

@@ -8,15 +8,15 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.collection.ScoredSet.Entry;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** One call of ZADD or ZINCRBY. */
 final class SortedSetAddition {
 
-    private static final Set<String> OPTIONS = Set.of("NX", "XX", "GT", "LT", "CH", "INCR");
+    private static final List<String> OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
 
     private final ScoredSet set;
     private final Set<String> options;
@@ -30,7 +30,7 @@ final class SortedSetAddition {
     }
 
     static Reply run(Arguments arguments, Keyspace keyspace, String... implied) throws CommandException {
-        Set<String> options = new HashSet<>(List.of(implied));
+        Set<String> options = new TreeSet<>(List.of(implied));
         int first = 2;
         while (first < arguments.count() && OPTIONS.contains(arguments.word(first))) {
             options.add(arguments.word(first++));

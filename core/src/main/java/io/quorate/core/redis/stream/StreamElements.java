@@ -11,11 +11,11 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +28,7 @@ public final class StreamElements {
 
     private final StoredCollection stream;
     private final Tree groups;
-    private final Map<Long, Bytes> groupNames = new HashMap<>();
+    private final Map<Long, Bytes> groupNames = new TreeMap<>();
     private StreamId lastId = StreamId.MIN;
     private StreamId maxDeletedId = StreamId.MIN;
     private long entriesAdded;

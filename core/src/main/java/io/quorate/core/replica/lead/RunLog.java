@@ -18,6 +18,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.SlotRecord;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.evaluation.Evaluation;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.wire.RunCodecV1;
@@ -133,14 +134,14 @@ final class RunLog {
             clear(reply, keyspace.cleared());
             return;
         }
-        List<Keyspace.Cell> writes = new ArrayList<>(2);
+        List<UsedKey> writes = new ArrayList<>(2);
         boolean conflicts = false;
-        for (Keyspace.Cell cell : keyspace.cells()) {
-            if (cell.isChanged()) {
-                writes.add(cell);
-                conflicts |= cell.changesCollection()
-                        ? !batch.canMerge(cell.storedKey())
-                        : batch.changes(Space.KEYS, cell.storedKey());
+        for (UsedKey used : keyspace.usedKeys()) {
+            if (used.isChanged()) {
+                writes.add(used);
+                conflicts |= used.changesCollection()
+                        ? !batch.canMerge(used.storedKey())
+                        : batch.changes(Space.KEYS, used.storedKey());
             }
         }
         if (writes.isEmpty() && keyspace.publications().isEmpty()) {
@@ -153,7 +154,7 @@ final class RunLog {
             record(changed);
             batch.close();
         }
-        writes.forEach(cell -> write(cell, view));
+        writes.forEach(used -> write(used, view));
         keyspace.collectionPages().forEachChange(batch::mergePage);
         keyspace.droppedIds().forEach(batch::dropPages);
         for (Publication each : keyspace.publications()) {
@@ -166,14 +167,14 @@ final class RunLog {
         changedBytes += keyspace.changedBytes();
     }
 
-    private void write(Keyspace.Cell cell, RunView view) {
-        Command write = cell.write(Condition.ALWAYS);
+    private void write(UsedKey used, RunView view) {
+        Command write = used.write(Condition.ALWAYS);
         boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
         Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
         Change change = batch.evaluation().of(write, before) instanceof Evaluation.Verdict.Store store
                 ? new Change.Put(write.key(), store.record())
                 : new Change.Delete(write.key());
-        if (cell.changesCollection()) {
+        if (used.changesCollection()) {
             batch.merge(write.key(), change);
         } else {
             batch.add(change);

@@ -8,6 +8,7 @@ import io.quorate.api.Value;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that load has completed. A page
  * of keys is always a miss at first; one is loaded in each round.
  */
-final class RunView implements Keyspace.Partition {
+final class RunView implements PartitionView {
 
     private record StoreKey(Space space, Bytes key) {}
 

@@ -8,6 +8,7 @@ import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.Unit;
@@ -40,7 +41,7 @@ public final class CommandFixture {
         keyspace = new Keyspace(
                 new Keyspace.Context(
                         1, nowMillis, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztn", 1), RedisEnvironment.NONE),
-                new Keyspace.Partition() {
+                new PartitionView() {
                     private long ids;
 
                     @Override

@@ -17,6 +17,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
@@ -106,7 +107,7 @@ public final class Cluster {
     }
 
     /** Returns a keyspace of database 0 for commands that run on this worker, by its clock. */
-    public Keyspace localKeyspace(Keyspace.Partition source) {
+    public Keyspace localKeyspace(PartitionView source) {
         long now = InjectedFaults.wallMillis();
         return new Keyspace(
                 new Keyspace.Context(0, now, settings.maxValueBytes(), KeyspaceEvents.NONE, RedisEnvironment.NONE),

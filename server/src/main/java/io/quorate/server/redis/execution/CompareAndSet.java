@@ -13,6 +13,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.command.Interpreter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -98,16 +99,16 @@ final class CompareAndSet {
                 new Interpreter(keyspace, new Interpreter.Scope("", Permissions.ALL, Map.of(), _ -> true)).run(unit);
         List<Command> commands = new ArrayList<>();
         boolean isChanged = false;
-        for (Keyspace.Cell cell : keyspace.cells()) {
+        for (UsedKey used : keyspace.usedKeys()) {
             Condition condition = Condition.ALWAYS;
-            if (cell.isRead()) {
-                needed.add(cell.storedKey());
-                condition = records.getOrDefault(cell.storedKey(), Optional.empty())
+            if (used.isRead()) {
+                needed.add(used.storedKey());
+                condition = records.getOrDefault(used.storedKey(), Optional.empty())
                         .<Condition>map(record -> new Condition.AnyOf(List.of(record.revision())))
                         .orElseGet(Condition.Absent::new);
             }
-            commands.add(cell.isChanged() ? cell.write(condition) : new Command.Get(cell.storedKey(), condition));
-            isChanged |= cell.isChanged();
+            commands.add(used.isChanged() ? used.write(condition) : new Command.Get(used.storedKey(), condition));
+            isChanged |= used.isChanged();
         }
         if (commands.size() > WriteRequest.MAX_COMMANDS) {
             callback.accept(Errors.awaitsUpgrade("a transaction with more than " + WriteRequest.MAX_COMMANDS + " keys")

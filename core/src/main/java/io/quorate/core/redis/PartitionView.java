@@ -1,0 +1,33 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.log.PageKeys;
+import java.util.Optional;
+
+/** The stored data under a {@link Keyspace}. A gateway below feature level 4 supplies only records. */
+public interface PartitionView {
+
+    /** Returns the unexpired record of a stored key, with its expiry as a Unix time. */
+    Optional<Record> unexpired(Bytes storedKey);
+
+    /** Returns about {@code limit} unexpired keys with the prefix, starting at {@code from}. */
+    default Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
+        throw new IllegalStateException("only a leader lists keys");
+    }
+
+    /** Returns the content of a collection's page; empty if it has to be loaded first. */
+    default Optional<Bytes> collectionPage(Bytes pageKey) {
+        throw new IllegalStateException("only a leader reads collections");
+    }
+
+    /** Returns the next random number. A unit that runs again gets the same ones, and so needs the same pages. */
+    default int randomSeed() {
+        return 0;
+    }
+
+    /** Returns an unused {@linkplain PageKeys ID} for pages. */
+    default Bytes newCollectionId(Bytes databasePrefix) {
+        throw new IllegalStateException("only a leader stores collections");
+    }
+}
