@@ -1,6 +1,8 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.command.CollectionsCommand;
 import io.quorate.benchmarks.command.IdleCommand;
+import io.quorate.benchmarks.command.JobsCommand;
 import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
@@ -12,6 +14,7 @@ import io.quorate.cli.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** The entry point of {@code quorate bench}, except for {@code micro}, which runs JMH. */
 @Command(
@@ -22,6 +25,8 @@ import picocli.CommandLine.IExecutionExceptionHandler;
             LoadCommand.class,
             PeersCommand.class,
             RedisCommand.class,
+            CollectionsCommand.class,
+            JobsCommand.class,
             IdleCommand.class,
             RecoveryCommand.class,
             UpkeepCommand.class,
@@ -34,7 +39,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 public final class BenchMain {
     /** Prints a one-line reason when a run cannot start or loses its server. */
     private static final IExecutionExceptionHandler CANNOT_RUN = (failure, command, parsed) -> {
-        if (failure instanceof IllegalStateException) {
+        if (failure instanceof IllegalStateException || failure instanceof JedisException) {
             command.getErr().println(failure.getMessage());
             return failure instanceof LostWriteException ? ExitCode.VIOLATION : ExitCode.FAILED;
         }

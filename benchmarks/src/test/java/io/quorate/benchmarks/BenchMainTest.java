@@ -47,6 +47,8 @@ class BenchMainTest {
         assertThat(run("peers", "--only", "mysql")).isEqualTo(2);
         assertThat(run("redis", "--only", "pipeline-set", "--rounds", "0")).isEqualTo(2);
         assertThat(run("redis", "--baseline", "no-such-build")).isEqualTo(2);
+        assertThat(run("collections", "--multiple", "0")).isEqualTo(2);
+        assertThat(run("jobs", "--faults", "0")).isEqualTo(2);
         assertThat(printed.toString()).contains("--keys must be at least 1.", "no-such-build does not.");
     }
 

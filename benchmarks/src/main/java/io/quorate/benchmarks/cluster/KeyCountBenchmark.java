@@ -9,15 +9,7 @@ import io.quorate.benchmarks.stores.ResourceUsage;
 import io.quorate.benchmarks.stores.StoreKind;
 import io.quorate.benchmarks.stores.Subject;
 import io.quorate.benchmarks.stores.Workspace;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Measures throughput, resource use, failover and restart of a cluster filled with the workspace's keys. */
@@ -46,7 +38,7 @@ public final class KeyCountBenchmark {
             ResourceUsage cost = new ResourceUsage(cluster.processes());
             long memoryBytes = cost.memoryBytes();
             cost.awaitIdle();
-            long diskBytes = diskBytes(cluster.data());
+            long diskBytes = DiskUsage.bytes(cluster.data(), "");
             Outage outage = new LeaderKiller(cluster, probe).killLeader(0);
             events.accept(outage.text());
             cluster.restart();
@@ -62,27 +54,5 @@ public final class KeyCountBenchmark {
         LoadResult result = cluster.generator(Subject.QUORATE).run(load, TIMING, MeasurementListener.NONE);
         events.accept(result.text());
         return result;
-    }
-
-    /** Returns the total size of all files, ignoring any that are deleted concurrently. */
-    private static long diskBytes(Path directory) {
-        AtomicLong sum = new AtomicLong();
-        try {
-            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    sum.addAndGet(attributes.size());
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException removed) {
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return sum.get();
     }
 }

@@ -23,12 +23,13 @@ import picocli.CommandLine.Option;
         name = "redis",
         mixinStandardHelpOptions = true,
         description = {
-            "Compares pipelines and scripts with Valkey or Redis, compares SET and GET with earlier builds, and"
-                    + " measures the latency of pub/sub.",
-            "This takes 4 to 5 minutes and needs an otherwise idle machine."
+            "Compares pipelines, scripts, collections and BullMQ with Valkey or Redis, SET and GET with earlier builds,"
+                    + " and large collections with small ones. Measures the latency of pub/sub and BLPOP.",
+            "This takes about 15 minutes and needs an otherwise idle machine. BullMQ needs Node.js and npm."
         })
 public final class RedisCommand extends ClusterCommand {
     private static final int VALUE_BYTES = 100;
+    private static final int SHORT_COUNT = 5_000;
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
     private int rounds;
@@ -56,6 +57,16 @@ public final class RedisCommand extends ClusterCommand {
     private int keys;
 
     @Option(
+            names = "--elements",
+            paramLabel = "N",
+            defaultValue = "1000000",
+            description = "The size of a large collection. Default: 1000000.")
+    private int elements;
+
+    @Option(names = "--short", description = "Only checks that the workloads run. Overrides the counts and durations.")
+    private boolean brief;
+
+    @Option(
             names = "--only",
             paramLabel = "NAME,…",
             split = ",",
@@ -71,14 +82,22 @@ public final class RedisCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 1) {
-            throw usageError("--rounds, --seconds, --warm-up and --keys must be at least 1.");
+        if (brief) {
+            rounds = 1;
+            seconds = 1;
+            warmUp = 1;
+            keys = SHORT_COUNT;
+            elements = SHORT_COUNT;
+        }
+        if (rounds < 1 || seconds < 1 || warmUp < 1 || elements < 1 || keys < 1) {
+            throw usageError("--rounds, --seconds, --warm-up, --elements and --keys must be at least 1.");
         }
         RedisBenchmark.Plan plan = new RedisBenchmark.Plan(
                 baselines.stream().map(this::launcher).toList(),
                 rounds,
                 Duration.ofSeconds(seconds),
-                Duration.ofSeconds(warmUp));
+                Duration.ofSeconds(warmUp),
+                elements);
         List<RedisReport.Sample> samples = new ArrayList<>();
         try (Workspace workspace = workspace(keys, VALUE_BYTES)) {
             RedisBenchmark benchmark = new RedisBenchmark(workspace, plan, this::progress, sample -> {
@@ -102,8 +121,8 @@ public final class RedisCommand extends ClusterCommand {
     }
 
     private RunDescription description(Path directory, List<String> versions) {
-        String command = "./quorate bench redis --rounds %d --seconds %d --warm-up %d --keys %d"
-                        .formatted(rounds, seconds, warmUp, keys)
+        String command = "./quorate bench redis --rounds %d --seconds %d --warm-up %d --keys %d --elements %d"
+                        .formatted(rounds, seconds, warmUp, keys, elements)
                 + PeersCommand.optionText("--only", only)
                 + " --baseline DIR".repeat(baselines.size());
         return new RunDescription(

@@ -46,8 +46,12 @@ public final class LoadGenerator {
     }
 
     /** Returns a generator for the same servers that tracks its own writes, such as those to another database. */
-    public LoadGenerator withOwnKeys(WireFactory wires) {
-        return over(routing, wires, tracker.keys());
+    public LoadGenerator withOwnKeys(WireFactory wires, int keys) {
+        return over(routing, wires, keys);
+    }
+
+    public Routing routing() {
+        return routing;
     }
 
     /** Writes every key once. */

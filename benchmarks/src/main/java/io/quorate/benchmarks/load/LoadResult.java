@@ -24,7 +24,7 @@ public record LoadResult(
         String refusal) {
     /** Latencies in microseconds. */
     public record Latency(double p50, double p90, double p99, double p999, double max) {
-        static Latency of(Histogram nanos) {
+        public static Latency of(Histogram nanos) {
             return new Latency(
                     nanos.getValueAtPercentile(50) / 1_000.0,
                     nanos.getValueAtPercentile(90) / 1_000.0,

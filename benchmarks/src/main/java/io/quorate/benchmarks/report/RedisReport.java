@@ -22,7 +22,7 @@ public record RedisReport(RunDescription description, List<Sample> samples) {
         public String text() {
             return String.format(
                     Locale.ROOT,
-                    "%d  %-13s  %-27s  %s   %.1f µs CPU",
+                    "%d  %-13s  %-29s  %s   %.1f µs CPU",
                     round,
                     workload,
                     store,
@@ -58,7 +58,7 @@ public record RedisReport(RunDescription description, List<Sample> samples) {
         Summary ratio =
                 summary(rounds, one -> ours(one).perSecond() / one.result().perSecond());
         // The rate of messages is set by the pause between them, so only their latency is a result.
-        boolean paced = first.workload() == RedisWorkload.PUBLISH;
+        boolean paced = first.workload() == RedisWorkload.PUBLISH || first.workload() == RedisWorkload.BLPOP;
         return String.format(
                 Locale.ROOT,
                 "| `%s` | %s | %s | %s | %s | %s | %s | %,d |%n",

@@ -8,7 +8,7 @@ public record Summary(double median, double min, double max) {
     /**
      * @param numbers at least one
      */
-    static Summary of(Collection<Double> numbers) {
+    public static Summary of(Collection<Double> numbers) {
         double[] sorted =
                 numbers.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         int middle = sorted.length / 2;

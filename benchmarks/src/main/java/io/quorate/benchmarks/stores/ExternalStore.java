@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.LoadGenerator;
+import java.net.InetSocketAddress;
 import java.util.List;
 
 /** A running etcd or Redis cluster, which has only one access path. */
@@ -8,6 +9,11 @@ record ExternalStore(String version, List<ServerProcess> servers, LoadGenerator 
     @Override
     public LoadGenerator generator(Subject subject) {
         return generator;
+    }
+
+    @Override
+    public InetSocketAddress address(int server) {
+        return generator.routing().groups().getFirst().address();
     }
 
     @Override

@@ -123,7 +123,8 @@ public final class QuorateStore implements Store {
     }
 
     /** Returns a worker's Redis address. */
-    InetSocketAddress redisAddress(int worker) {
+    @Override
+    public InetSocketAddress address(int worker) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port + worker + REDIS_OFFSET);
     }
 

@@ -1,13 +1,15 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.benchmarks.load.CollectionType;
+import io.quorate.benchmarks.load.DeliveryLatency;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
-import io.quorate.benchmarks.load.PublishLatency;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.RedisReport;
 import io.quorate.benchmarks.stores.RedisWorkload.Rival;
+import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.RedisWire;
 import io.quorate.benchmarks.wire.RedisWrite;
 import io.quorate.benchmarks.wire.Wait;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redis.clients.jedis.Jedis;
 
 /**
  * Runs the workloads of {@code bench redis}. One cluster of this build serves the whole run; each rival runs only
@@ -33,16 +36,27 @@ public final class RedisBenchmark {
     private static final Load READS = Load.parse("get:64");
     private static final Load PIPELINE = Load.parse("put:1x1000");
     private static final Duration LEAD_IN = Duration.ofMillis(500);
+    private static final int SMALL_ELEMENTS = 1_000;
+
+    /** An upper bound on the rate of {@code LPOP}, which decides how long its list is. */
+    private static final int MAX_POPS_PER_CORE_SECOND = 40_000;
+
     private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * @param baselines the launchers of earlier builds
      * @param warmUp how long each build runs each workload before the first round
+     * @param elements the size of a large collection
      */
-    public record Plan(List<Path> baselines, int rounds, Duration measured, Duration warmUp) {}
+    public record Plan(List<Path> baselines, int rounds, Duration measured, Duration warmUp, int elements) {}
 
-    /** A running store, and what its writes wait for. */
-    private record Side(String title, Store store, Wait acknowledgement) {}
+    /**
+     * A running store.
+     *
+     * @param acknowledgement what its writes wait for
+     * @param elements the size of the collections that are filled in advance
+     */
+    private record Side(String title, Store store, Wait acknowledgement, int elements) {}
 
     private final Workspace workspace;
     private final Plan plan;
@@ -64,7 +78,7 @@ public final class RedisBenchmark {
         QuorateStore cluster = start(RedisReport.THIS_BUILD, QuorateStore.script());
         versions.add("%s, %d workers in one process, JVM options `%s`"
                 .formatted(cluster.version(), cluster.workers(), jvmOptions(cluster)));
-        Side ours = new Side(RedisReport.THIS_BUILD, cluster, Wait.NOTHING);
+        Side ours = new Side(RedisReport.THIS_BUILD, cluster, Wait.NOTHING, plan.elements());
         for (Rival rival : Rival.values()) {
             List<RedisWorkload> selected = workloads.stream()
                     .filter(workload -> workload.rival() == rival)
@@ -74,7 +88,10 @@ public final class RedisBenchmark {
                 List<Side> sides =
                         Stream.concat(Stream.of(ours), rivals.stream()).toList();
                 selected.forEach(workload -> compare(workload, sides));
-                rivals.forEach(side -> side.store().close());
+                rivals.stream()
+                        .map(Side::store)
+                        .filter(store -> !store.equals(cluster))
+                        .forEach(Store::close);
             }
         }
         return List.copyOf(versions);
@@ -93,15 +110,21 @@ public final class RedisBenchmark {
         return switch (rival) {
             case BASELINES -> startBaselines(jvmOptions(ours));
             case NONE -> List.of();
-            case STANDALONE -> List.of(startRedis("Redis or Valkey, standalone", 0));
-            case REPLICATED -> List.of(startRedis("Redis or Valkey, replicated", RedisStore.REPLICAS));
+            case STANDALONE -> List.of(startRedis("Redis or Valkey, standalone", 0, Wait.NOTHING));
+            case ASYNCHRONOUS ->
+                List.of(startRedis("Redis or Valkey, asynchronous", RedisStore.REPLICAS, Wait.NOTHING));
+            case SMALL ->
+                List.of(new Side(
+                        "Quorate, %,d elements".formatted(SMALL_ELEMENTS), ours, Wait.NOTHING, SMALL_ELEMENTS));
+            case REPLICATED ->
+                List.of(startRedis("Redis or Valkey, replicated", RedisStore.REPLICAS, RedisStore.strongestWait()));
         };
     }
 
-    private Side startRedis(String title, int replicas) {
-        Store store = RedisStore.start(workspace, replicas);
+    private Side startRedis(String title, int replicas, Wait wait) {
+        Store store = RedisStore.start(workspace, replicas, wait);
         versions.add(title + ": " + store.version());
-        return new Side(title, store, RedisStore.waitFor(replicas));
+        return new Side(title, store, wait, 0);
     }
 
     private List<Side> startBaselines(String jvmOptions) {
@@ -118,7 +141,7 @@ public final class RedisBenchmark {
             }
             versions.add("%s: %s, with the same JVM options and warm-up"
                     .formatted(title, version.output().strip()));
-            sides.add(new Side(title, cluster, Wait.NOTHING));
+            sides.add(new Side(title, cluster, Wait.NOTHING, 0));
         }
         return sides;
     }
@@ -156,9 +179,22 @@ public final class RedisBenchmark {
         LoadResult result = switch (workload) {
             case SET -> runAndVerify(side, filled, WRITES, timing, usage);
             case GET -> filled.run(READS, timing, usage);
-            case PUBLISH -> {
-                QuorateStore cluster = (QuorateStore) side.store();
-                yield new PublishLatency(cluster.redisAddress(1), cluster.redisAddress(2)).run(timing, usage);
+            case PUBLISH -> delivery(side, DeliveryLatency.Kind.PUBLISH).run(timing, usage);
+            case BLPOP -> delivery(side, DeliveryLatency.Kind.RPUSH).run(timing, usage);
+            case BULLMQ -> BullMq.measure(workspace, side.store(), timing, usage);
+            case LARGE_HSET ->
+                onFilled(side, RedisWrite.HSET, CollectionType.HASH, usage).run(WRITES, timing, usage);
+            case LARGE_LMOVE ->
+                onFilled(side, RedisWrite.LMOVE, CollectionType.LIST, usage).run(WRITES, timing, usage);
+            case LARGE_ZINCRBY ->
+                onFilled(side, RedisWrite.ZINCRBY, CollectionType.ZSET, usage).run(WRITES, timing, usage);
+            case LARGE_ZRANK ->
+                onFilled(side, RedisWrite.ZRANK, CollectionType.ZSET, usage).run(WRITES, timing, usage);
+            case HSET, LPUSH, SADD, ZADD ->
+                generator(side, RedisWrite.valueOf(workload.name()), 1).run(WRITES, timing, usage);
+            case LPOP -> {
+                fillForPops(side, timing, usage);
+                yield generator(side, RedisWrite.LPOP, 1).run(WRITES, timing, usage);
             }
             case PIPELINE_SET -> runAndVerify(side, generator(side, RedisWrite.SET, 1), PIPELINE, timing, usage);
             case PIPELINE_INCR -> generator(side, RedisWrite.INCR, 1).run(PIPELINE, timing, usage);
@@ -169,10 +205,45 @@ public final class RedisBenchmark {
                 workload, side.title(), round, result, usage.micros() / (double) Math.max(1, result.operations()));
     }
 
+    private static DeliveryLatency delivery(Side side, DeliveryLatency.Kind kind) {
+        return new DeliveryLatency(kind, side.store().address(1), side.store().address(2));
+    }
+
+    private void fillForPops(Side side, Timing timing, ResourceUsage usage) {
+        long millis = timing.warmUp().plus(timing.measured()).toMillis();
+        long pops = millis * Runtime.getRuntime().availableProcessors() * MAX_POPS_PER_CORE_SECOND / 1_000;
+        try (Jedis redis = side.store().connect()) {
+            CollectionType.LIST.fill(redis, RedisWrite.LPOP.name(), Math.toIntExact(pops), workspace.content());
+        }
+        usage.awaitIdle();
+    }
+
+    /** Returns a generator for a collection of the side's size, which is filled at its first use. */
+    private LoadGenerator onFilled(Side side, RedisWrite write, CollectionType type, ResourceUsage usage) {
+        String key = type + "-" + side.elements();
+        try (Jedis redis = side.store().connect()) {
+            if (!redis.exists(key)) {
+                events.accept("Filling a %s with %,d elements…".formatted(type, side.elements()));
+                // The shortest value is the member of the same number.
+                Content content = type == CollectionType.ZSET ? new Content(Content.STAMP_BYTES) : workspace.content();
+                type.fill(redis, key, side.elements(), content);
+                usage.awaitIdle();
+            }
+        }
+        return generator(side, write, 1, key, side.elements());
+    }
+
     private LoadGenerator generator(Side side, RedisWrite write, int database) {
+        return generator(side, write, database, write.name(), workspace.keys());
+    }
+
+    private LoadGenerator generator(Side side, RedisWrite write, int database, String collection, int keys) {
         return side.store()
                 .generator(Subject.QUORATE)
-                .withOwnKeys(slots -> new RedisWire(workspace.content(), side.acknowledgement(), write, database));
+                .withOwnKeys(
+                        slots ->
+                                new RedisWire(workspace.content(), side.acknowledgement(), write, database, collection),
+                        keys);
     }
 
     private static LoadResult runAndVerify(

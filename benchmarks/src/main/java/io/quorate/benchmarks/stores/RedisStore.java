@@ -24,15 +24,18 @@ final class RedisStore {
 
     private RedisStore() {}
 
-    /** Starts the servers and waits until they are ready. */
-    static Store start(Workspace workspace, int replicas) {
-        List<ServerProcess> processes = new ArrayList<>();
+    static Program program() {
         // Valkey is preferred because it also installs itself under the name redis-server.
-        Program program = PROGRAMS.reversed().stream()
+        return PROGRAMS.reversed().stream()
                 .filter(RedisStore::hasWaitAof)
                 .findFirst()
                 .orElse(PROGRAMS.getFirst());
-        Wait wait = waitFor(replicas);
+    }
+
+    /** Starts the servers and waits until they are ready. */
+    static Store start(Workspace workspace, int replicas, Wait wait) {
+        List<ServerProcess> processes = new ArrayList<>();
+        Program program = program();
         int port = workspace.ports().take(1 + replicas);
         for (int server = 0; server <= replicas; server++) {
             processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
@@ -41,14 +44,11 @@ final class RedisStore {
         Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         WireFactory wires = slots -> new RedisWire(workspace.content(), wait);
         return new ExternalStore(
-                version(program, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
+                version(program, replicas, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
     }
 
-    /** Returns the strongest guarantee that the installed server offers with this many replicas. */
-    static Wait waitFor(int replicas) {
-        if (replicas == 0) {
-            return Wait.NOTHING;
-        }
+    /** Returns the strongest guarantee that the installed server offers with replicas. */
+    static Wait strongestWait() {
         return PROGRAMS.stream().anyMatch(RedisStore::hasWaitAof) ? Wait.DISKS : Wait.REPLICA;
     }
 
@@ -69,7 +69,7 @@ final class RedisStore {
     }
 
     /** Returns the number of online replicas, or -1 if the primary does not respond yet. */
-    private static int replicasOnline(int port) {
+    static int replicasOnline(int port) {
         String replication = Probe.redis(port, "INFO replication");
         return replication.contains("role:master")
                 ? (int) replication
@@ -79,9 +79,10 @@ final class RedisStore {
                 : -1;
     }
 
-    private static String version(Program program, Wait wait) {
+    private static String version(Program program, int replicas, Wait wait) {
         if (wait == Wait.NOTHING) {
-            return program.text() + " without replicas, `appendfsync always`";
+            return program.text() + (replicas == 0 ? " without replicas" : " with replicas that it does not wait for")
+                    + ", `appendfsync always`";
         }
         return "%s, writes acknowledged after `%s`%s"
                 .formatted(

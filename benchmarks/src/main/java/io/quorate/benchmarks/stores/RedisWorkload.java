@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.stores;
 
-import io.quorate.benchmarks.load.PublishLatency;
+import io.quorate.benchmarks.load.DeliveryLatency;
 import java.util.Locale;
 
 /** The workloads of {@code bench redis}, in the order in which they run. */
@@ -10,9 +10,32 @@ public enum RedisWorkload {
     PUBLISH(
             Rival.NONE,
             "from `PUBLISH` at one worker to delivery at another; %d channels in turn, one message at a time, %d ms apart"
-                    .formatted(PublishLatency.CHANNELS, PublishLatency.PAUSE.toMillis())),
+                    .formatted(DeliveryLatency.CHANNELS, DeliveryLatency.PAUSE.toMillis())),
+    BLPOP(
+            Rival.NONE,
+            "from `RPUSH` at one worker to the reply of a `BLPOP` that has blocked at another for %d ms; %d lists of database 0 in turn"
+                    .formatted(DeliveryLatency.PAUSE.toMillis(), DeliveryLatency.CHANNELS)),
     PIPELINE_SET(Rival.STANDALONE, "`SET` of random keys in database 1; one connection, 1,000 commands in flight"),
     PIPELINE_INCR(Rival.STANDALONE, "`INCR` of one key in database 1; one connection, 1,000 commands in flight"),
+    BULLMQ(
+            Rival.ASYNCHRONOUS,
+            "completed BullMQ jobs in database 1; one Node.js process adds them one by one, 64 at a time, and runs them"
+                    + " with a concurrency of 64; the latency is that of `add`"),
+    LARGE_HSET(Rival.SMALL, "`HSET` of a random existing field of one hash in database 1; 64 connections"),
+    LARGE_LMOVE(Rival.SMALL, "`LMOVE` from the head of one list in database 1 to its tail; 64 connections"),
+    LARGE_ZINCRBY(Rival.SMALL, "`ZINCRBY` of a random member of one sorted set in database 1; 64 connections"),
+    LARGE_ZRANK(Rival.SMALL, "`ZRANK` of a random member of the same sorted set; 64 connections"),
+    HSET(
+            Rival.REPLICATED,
+            "`HSET` of one hash in database 1, with as many random fields as there are keys; 64 connections"),
+    LPUSH(Rival.REPLICATED, "`LPUSH` to one list in database 1; 64 connections"),
+    LPOP(
+            Rival.REPLICATED,
+            "`LPOP` from one filled list in database 1, where a nil reply fails the run; 64 connections"),
+    SADD(Rival.REPLICATED, "`SADD` of new random members to one set in database 1; 64 connections"),
+    ZADD(
+            Rival.REPLICATED,
+            "`ZADD` of random scores to one sorted set in database 1, with as many random members as there are keys; 64 connections"),
     /** Runs last, because its keys expire in the background. */
     LIMITER(
             Rival.REPLICATED,
@@ -26,6 +49,10 @@ public enum RedisWorkload {
         NONE,
         /** Redis or Valkey without replicas. */
         STANDALONE,
+        /** Redis or Valkey with replicas that it does not wait for. */
+        ASYNCHRONOUS,
+        /** The same cluster, with a small collection. */
+        SMALL,
         /** Redis or Valkey that waits for a replica. */
         REPLICATED
     }

@@ -71,6 +71,10 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
+    Path directory() {
+        return log.resolveSibling("");
+    }
+
     String output() {
         try {
             return Files.readString(log, StandardCharsets.UTF_8);

@@ -70,7 +70,7 @@ public final class Stores implements AutoCloseable {
         return switch (kind) {
             case QUORATE, PROCESSES, TUNED -> new QuorateStore(workspace, WORKERS, kind);
             case ETCD -> EtcdStore.start(workspace);
-            case REDIS -> RedisStore.start(workspace, RedisStore.REPLICAS);
+            case REDIS -> RedisStore.start(workspace, RedisStore.REPLICAS, RedisStore.strongestWait());
         };
     }
 

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
@@ -72,6 +73,23 @@ public final class Content {
             out.put(HEXADECIMAL[(int) (stamp >>> shift) & 0xF]);
         }
         out.put(text, (int) ((stamp * SPREAD) >>> (Long.SIZE - OFFSET_BITS)), restBytes);
+    }
+
+    /** Returns the value with this stamp. */
+    public String value(long stamp) {
+        ByteBuffer out = ByteBuffer.allocate(valueBytes());
+        value(out, stamp);
+        return new String(out.array(), StandardCharsets.US_ASCII);
+    }
+
+    /** Returns a field or member of a collection: the number as 16 hexadecimal digits. */
+    public static String member(long number) {
+        return HexFormat.of().toHexDigits(number);
+    }
+
+    /** Maps consecutive numbers to distinct, scattered ones. */
+    static long scatter(long number) {
+        return number * SPREAD;
     }
 
     /** Returns the stamp of the value at {@code begin}, or {@link #NO_STAMP}. */

@@ -22,6 +22,7 @@ public final class RedisWire implements Wire {
     private final Wait wait;
     private final RedisWrite write;
     private final int database;
+    private final String collection;
     private final String replyTypes;
     private final byte[] waiting;
     private final byte[] valueLength;
@@ -39,6 +40,12 @@ public final class RedisWire implements Wire {
     }
 
     public RedisWire(Content content, Wait wait, RedisWrite write, int database) {
+        this(content, wait, write, database, "");
+    }
+
+    /** @param collection the key of the commands on collections, whose members take the place of keys */
+    public RedisWire(Content content, Wait wait, RedisWrite write, int database, String collection) {
+        this.collection = collection;
         this.write = write;
         this.database = database;
         this.replyTypes = write.replyTypes() + wait.replyTypes();
@@ -103,6 +110,17 @@ public final class RedisWire implements Wire {
                 Content.key(out.put(LIMITER_START), key);
                 out.put(LIMITER_END);
             }
+            case HSET -> out.put(command("HSET", collection, Content.member(key), content.value(stamp)));
+            case LPUSH -> out.put(command("LPUSH", collection, content.value(stamp)));
+            case LPOP -> out.put(command("LPOP", collection));
+            case LMOVE -> out.put(command("LMOVE", collection, collection, "LEFT", "RIGHT"));
+            case SADD -> out.put(command("SADD", collection, Content.member(Content.scatter(stamp))));
+            case ZADD -> {
+                String score = Long.toString(Content.scatter(stamp) >>> Integer.SIZE);
+                out.put(command("ZADD", collection, score, Content.member(key)));
+            }
+            case ZINCRBY -> out.put(command("ZINCRBY", collection, "1000", Content.member(key)));
+            case ZRANK -> out.put(command("ZRANK", collection, Content.member(key)));
         }
         out.put(waiting);
     }
@@ -156,7 +174,8 @@ public final class RedisWire implements Wire {
             onError(text(in, begin, end), responses);
             return;
         }
-        if (in.get(begin) != replyTypes.charAt(lines)) {
+        boolean nil = in.get(begin) == '$' && in.get(begin + 1) == '-';
+        if (nil || in.get(begin) != replyTypes.charAt(lines)) {
             throw new IllegalStateException("Unexpected reply to %s: %s".formatted(write, text(in, begin, end)));
         }
         if (write == RedisWrite.INCR && lines == 0) {

@@ -5,13 +5,22 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The command that a {@link RedisWire} sends for a write. */
+/** The command that a {@link RedisWire} sends for a write. The commands on collections all use one key. */
 public enum RedisWrite {
     SET("+"),
     /** {@code INCR} of one key, which no other connection may change. */
     INCR(":"),
     /** {@code EVALSHA} of {@link #LIMITER_SCRIPT}. */
-    LIMITER("*::");
+    LIMITER("*::"),
+    HSET(":"),
+    LPUSH(":"),
+    LPOP("$"),
+    LMOVE("$"),
+    SADD(":"),
+    ZADD(":"),
+    ZINCRBY("$"),
+    /** A read, which takes the place of the write. */
+    ZRANK(":");
 
     /** A fixed-window rate limiter. It returns the number of requests in the window and the time that remains. */
     static final String LIMITER_SCRIPT = """

@@ -84,6 +84,15 @@ class RedisWireTest {
     }
 
     @Test
+    void aPopFromAnEmptyListEndsTheRun() {
+        RedisWire wire = new RedisWire(CONTENT, Wait.DISKS, RedisWrite.LPOP, 0, "list");
+
+        assertThatThrownBy(() -> read(wire, "$3\r\nabc\r\n*2\r\n:1\r\n:1\r\n$-1\r\n", 1))
+                .hasMessage("Unexpected reply to LPOP: $-1");
+        assertThat(received.responses).containsExactly("0 done");
+    }
+
+    @Test
     void theCounterMaySkipAValueOnlyAfterAnError() {
         RedisWire wire = new RedisWire(CONTENT, Wait.NOTHING, RedisWrite.INCR, 0);
 

@@ -8,19 +8,30 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures the time from sending {@code PUBLISH} to one server until a subscriber of another server has the message.
- * One message is in flight at a time, and each is checked.
+ * Measures the time from sending a message to one server until a client that waits at another server has it. One
+ * message is in flight at a time, and each is checked.
  */
-public record PublishLatency(InetSocketAddress publishAt, InetSocketAddress subscribeAt) {
+public record DeliveryLatency(Kind kind, InetSocketAddress sendAt, InetSocketAddress receiveAt) {
+    /** How a message travels. */
+    public enum Kind {
+        PUBLISH,
+        /** A channel is a list, on which the receiver blocks in {@code BLPOP}. */
+        RPUSH
+    }
+
     /** The channels are used in turn, so that the result does not depend on the location of one leader. */
     public static final int CHANNELS = 16;
 
-    /** The pause between measured messages. The warm-up has none, so that the JIT compiler sees enough of them. */
+    /** The pause before a measured message, in which a {@code BLPOP} reaches its leader and blocks. */
     public static final Duration PAUSE = Duration.ofMillis(2);
+
+    /** Shorter, so that the JIT compiler sees enough messages. */
+    private static final Duration WARM_UP_PAUSE = PAUSE.dividedBy(10);
 
     private static final int TIMEOUT_MILLIS = 15_000;
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -28,32 +39,39 @@ public record PublishLatency(InetSocketAddress publishAt, InetSocketAddress subs
 
     /** @throws IllegalStateException if a command is rejected, or a message is lost, repeated or out of order */
     public LoadResult run(Timing timing, MeasurementListener listener) {
-        try (Socket publishing = new Socket();
-                Socket subscribing = new Socket()) {
-            Connection publisher = Connection.open(publishing, publishAt);
-            Connection subscriber = Connection.open(subscribing, subscribeAt);
-            for (int i = 0; i < CHANNELS; i++) {
-                subscriber.send("SUBSCRIBE " + channel(i));
-                subscriber.expect("*3", "subscribe", channel(i), ":" + (i + 1));
+        try (Socket sending = new Socket();
+                Socket receiving = new Socket()) {
+            Connection sender = Connection.open(sending, sendAt);
+            Connection receiver = Connection.open(receiving, receiveAt);
+            for (int i = 0; kind == Kind.PUBLISH && i < CHANNELS; i++) {
+                receiver.send("SUBSCRIBE " + channel(i));
+                receiver.expect("*3", "subscribe", channel(i), ":" + (i + 1));
             }
             long number = 0;
             for (long end = System.nanoTime() + timing.warmUp().toNanos(); System.nanoTime() - end < 0; ) {
-                deliver(publisher, subscriber, number++);
+                deliver(sender, receiver, number++, WARM_UP_PAUSE);
             }
             Histogram nanos = new Histogram(SIGNIFICANT_DIGITS);
             listener.onStart();
             long start = System.nanoTime();
             do {
-                LockSupport.parkNanos(PAUSE.toNanos());
-                nanos.recordValue(deliver(publisher, subscriber, number++));
+                nanos.recordValue(deliver(sender, receiver, number++, PAUSE));
             } while (System.nanoTime() - start < timing.measured().toNanos());
             double seconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
             listener.onEnd();
             long count = nanos.getTotalCount();
             return new LoadResult(
-                    "publish", seconds, count, count / seconds, 0, 0, 0, LoadResult.Latency.of(nanos), "");
+                    kind.name().toLowerCase(Locale.ROOT),
+                    seconds,
+                    count,
+                    count / seconds,
+                    0,
+                    0,
+                    0,
+                    LoadResult.Latency.of(nanos),
+                    "");
         } catch (IOException e) {
-            throw new LostServerException("Cannot publish or subscribe: %s.".formatted(e.getMessage()), e);
+            throw new LostServerException("Cannot send or receive: %s.".formatted(e.getMessage()), e);
         }
     }
 
@@ -61,21 +79,29 @@ public record PublishLatency(InetSocketAddress publishAt, InetSocketAddress subs
         return "channel-" + number % CHANNELS;
     }
 
-    /** Publishes one message and returns the nanoseconds until its delivery. */
-    private static long deliver(Connection publisher, Connection subscriber, long number) throws IOException {
+    /** Sends one message and returns the nanoseconds until its delivery. */
+    private long deliver(Connection sender, Connection receiver, long number, Duration pause) throws IOException {
         String channel = channel(number);
         String message = "message-" + number;
+        if (kind == Kind.RPUSH) {
+            receiver.send("BLPOP " + channel + " 0");
+        }
+        LockSupport.parkNanos(pause.toNanos());
         long start = System.nanoTime();
-        publisher.send("PUBLISH " + channel + " " + message);
+        sender.send(kind + " " + channel + " " + message);
         try {
-            subscriber.expect("*3", "message", channel, message);
+            if (kind == Kind.PUBLISH) {
+                receiver.expect("*3", "message", channel, message);
+            } else {
+                receiver.expect("*2", channel, message);
+            }
         } catch (SocketTimeoutException e) {
-            throw new LostServerException("A message was not delivered. PUBLISH returned " + publisher.line(), e);
+            throw new LostServerException("A message was not delivered. " + kind + " returned " + sender.line(), e);
         }
         long nanos = System.nanoTime() - start;
-        String reply = publisher.line();
+        String reply = sender.line();
         if (!reply.startsWith(":")) {
-            throw new IllegalStateException("Unexpected reply to PUBLISH: " + reply);
+            throw new IllegalStateException("Unexpected reply to " + kind + ": " + reply);
         }
         return nanos;
     }
@@ -101,7 +127,7 @@ public record PublishLatency(InetSocketAddress publishAt, InetSocketAddress subs
                 String found = line.startsWith("$") ? line() : line;
                 if (!found.equals(expected)) {
                     throw new IllegalStateException(
-                            "The subscriber expected '%s' but received '%s'.".formatted(expected, found));
+                            "The receiver expected '%s' but received '%s'.".formatted(expected, found));
                 }
             }
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(10)
-class PublishLatencyTest {
+class DeliveryLatencyTest {
     @Test
     void aDeliveredMessageIsMeasured() throws IOException {
         LoadResult result = publishOnce(":1", "message-0");
@@ -28,7 +28,7 @@ class PublishLatencyTest {
     @Test
     void aSkippedMessageEndsTheRun() {
         assertThatThrownBy(() -> publishOnce(":1", "message-1"))
-                .hasMessage("The subscriber expected 'message-0' but received 'message-1'.");
+                .hasMessage("The receiver expected 'message-0' but received 'message-1'.");
     }
 
     @Test
@@ -39,13 +39,15 @@ class PublishLatencyTest {
 
     private static LoadResult publishOnce(String reply, String delivered) throws IOException {
         StringBuilder pushed = new StringBuilder();
-        for (int i = 0; i < PublishLatency.CHANNELS; i++) {
+        for (int i = 0; i < DeliveryLatency.CHANNELS; i++) {
             pushed.append("*3 $9 subscribe $%d channel-%d :%d ".formatted(i < 10 ? 9 : 10, i, i + 1));
         }
         try (ServerSocket first = serve(reply + " ");
                 ServerSocket second = serve(pushed + "*3 $7 message $9 channel-0 $9 " + delivered + " ")) {
-            return new PublishLatency((InetSocketAddress) first.getLocalSocketAddress(), (InetSocketAddress)
-                            second.getLocalSocketAddress())
+            return new DeliveryLatency(
+                            DeliveryLatency.Kind.PUBLISH,
+                            (InetSocketAddress) first.getLocalSocketAddress(),
+                            (InetSocketAddress) second.getLocalSocketAddress())
                     .run(new Timing(Duration.ZERO, Duration.ZERO, 0), MeasurementListener.NONE);
         }
     }

@@ -1,0 +1,101 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.cluster.JobLossBenchmark;
+import io.quorate.benchmarks.cluster.QuorateFaultTarget;
+import io.quorate.benchmarks.stores.BullMq;
+import io.quorate.benchmarks.stores.FaultTarget;
+import io.quorate.benchmarks.stores.SentinelGroup;
+import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate bench jobs}: counts the BullMQ jobs that are lost in failovers. */
+@Command(
+        name = "jobs",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Runs BullMQ jobs while servers are killed and paused, on Quorate and on Valkey or Redis with Sentinel."
+                    + " Counts the acknowledged jobs that never ran, and exits with 3 if Quorate has one.",
+            "This takes about 5 minutes, and needs Node.js and npm."
+        })
+public final class JobsCommand extends ClusterCommand {
+    private static final int SHORT_JOBS = 1_000;
+    private static final int SHORT_FAULTS = 4;
+
+    /** The stores to compare. */
+    enum Contestant {
+        QUORATE,
+        REDIS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "The minimum number of jobs. Default: 100000.")
+    private int jobs;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "N",
+            defaultValue = "8",
+            description = "The number of faults, of four kinds in turn. Default: 8.")
+    private int faults;
+
+    @Option(
+            names = "--only",
+            paramLabel = "NAME,…",
+            split = ",",
+            description = "The stores, from ${COMPLETION-CANDIDATES}. Default: both.")
+    private List<Contestant> only = new ArrayList<>();
+
+    @Option(names = "--short", description = "Injects each kind of fault once, with few jobs. Overrides the counts.")
+    private boolean brief;
+
+    @Override
+    public Integer call() {
+        if (brief) {
+            jobs = SHORT_JOBS;
+            faults = SHORT_FAULTS;
+        }
+        if (jobs < 1 || faults < 1) {
+            throw usageError("--jobs and --faults must be at least 1.");
+        }
+        int exitCode = ExitCode.OK;
+        for (Contestant contestant : only.isEmpty() ? List.of(Contestant.values()) : only) {
+            boolean ours = contestant == Contestant.QUORATE;
+            try (Workspace workspace = workspace(1, Content.STAMP_BYTES);
+                    FaultTarget store = ours ? new QuorateFaultTarget(workspace) : new SentinelGroup(workspace)) {
+                progress(store.description());
+                BullMq.Result result = new JobLossBenchmark(store, this::progress).run(workspace, jobs, faults);
+                output.print(text(contestant, result), result);
+                if (ours && result.lost() > 0) {
+                    exitCode = ExitCode.VIOLATION;
+                }
+            }
+        }
+        return exitCode;
+    }
+
+    private String text(Contestant contestant, BullMq.Result result) {
+        return String.format(
+                Locale.ROOT,
+                "%s: %d faults, %,d jobs acknowledged, %,d lost, %,d duplicate runs; at most %.1f s without an acknowledgement",
+                contestant,
+                faults,
+                result.acknowledged(),
+                result.lost(),
+                result.duplicates(),
+                result.longestGapSeconds());
+    }
+}
