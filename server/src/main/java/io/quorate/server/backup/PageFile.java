@@ -5,7 +5,6 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageSource;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
-import io.quorate.server.store.ChunkedSnapshotSource;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -14,7 +13,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,18 +33,27 @@ final class PageFile implements PageSource, AutoCloseable {
     /** Replaces the content with these pages, which are in key order. */
     void fill(Iterator<KeyRecord> pages) {
         close();
-        ChunkedSnapshotSource source = new ChunkedSnapshotSource(pages, 0, () -> {});
+        KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
         try {
             FileChannel filled = ChangeSorter.temporaryFile(directory);
             file = filled;
-            for (Optional<Bytes> next = source.next(BLOCK_BYTES); next.isPresent(); next = source.next(BLOCK_BYTES)) {
-                Bytes block = next.get();
-                blocks.put(KeyRecordsV1.read(block).next().key(), new Block(filled.position(), block.length()));
-                Channels.newOutputStream(filled).write(block.toArray());
+            while (pages.hasNext()) {
+                KeyRecord page = pages.next();
+                while (!packer.add(page.space(), page.key(), page.record(), BLOCK_BYTES)) {
+                    append(filled, packer.finishChunk());
+                }
+            }
+            if (!packer.isEmpty()) {
+                append(filled, packer.finishChunk());
             }
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    private void append(FileChannel filled, Bytes block) throws IOException {
+        blocks.put(KeyRecordsV1.read(block).next().key(), new Block(filled.position(), block.length()));
+        Channels.newOutputStream(filled).write(block.toArray());
     }
 
     @Override
