@@ -5,7 +5,6 @@ import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.Pause;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +68,8 @@ public final class JobLossBenchmark {
                         .filter(server -> server != leader)
                         .findFirst()
                         .orElseThrow();
-        events.accept("SIG%s to %s at port %d, which has %d of the client's connections"
-                .formatted(
-                        fault.signal,
-                        fault.ofLeader ? "the leader" : "a follower",
-                        victim,
-                        Collections.frequency(connections, victim)));
+        String role = fault.ofLeader ? "the leader" : connections.contains(victim) ? "a gateway" : "a follower";
+        events.accept("SIG%s to %s at port %d".formatted(fault.signal, role, victim));
         store.signal(victim, fault.signal);
         Pause.millis(MIN_FAULT.toMillis());
         awaitLeader(server -> server != victim);
