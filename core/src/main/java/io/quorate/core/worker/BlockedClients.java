@@ -156,7 +156,9 @@ final class BlockedClients {
         long now = context.nanos();
         boolean isAttempting = client.sentId != 0 && client.sentStep == Wait.Step.ATTEMPT;
         boolean hasTimedOut = client.timeoutAtNanos <= now;
-        if (hasTimedOut && client.ticket > 0 && !(isAttempting && gateway.mayTakeEffect(client.sentId))) {
+        if (hasTimedOut
+                && client.ticket > 0
+                && context.rules.mayTimeOut(isAttempting && gateway.mayTakeEffect(client.sentId))) {
             leave(
                     client,
                     new RunOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, now - client.firstSentNanos));

@@ -238,6 +238,11 @@ public final class CommittedLog {
         return redisRecords;
     }
 
+    /** Returns the pages of collections that remain after the whole log is applied. */
+    Set<StateKey> pages() {
+        return pages;
+    }
+
     /** Returns the log time at the applied index. */
     public long logTime(long index) {
         return at(index).map(Entry::logTimeMillis).orElse(Long.MIN_VALUE);

@@ -1,10 +1,13 @@
 package io.quorate.simulation.check;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.PageKeys;
+import io.quorate.core.log.Space;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.cluster.Coverage;
@@ -44,6 +47,7 @@ public final class ReplicaChecks {
 
     private final List<CommittedLog> committed = new ArrayList<>();
     private final List<WrittenEntries> written = new ArrayList<>();
+    private final List<PageCheck> pages = new ArrayList<>();
     private final List<Long> establishedTerms = new ArrayList<>();
     private final Map<PartitionTerm, String> leaders = new HashMap<>();
     private final Map<String, Map<Integer, Observed>> seen = new HashMap<>();
@@ -58,6 +62,7 @@ public final class ReplicaChecks {
         this.cluster = cluster;
         for (int partition = 0; partition < partitions; partition++) {
             committed.add(new CommittedLog(partition));
+            pages.add(new PageCheck(partition, committed.getLast()));
             written.add(new WrittenEntries());
             establishedTerms.add(0L);
             times.add(new TimeChecks(partition, cluster.time));
@@ -193,8 +198,10 @@ public final class ReplicaChecks {
         CommittedLog log = committed(replica.partition());
         List<Entry> retained = replica.appliedAfter(before.applied.index());
         LogPosition precedes = retained.isEmpty() ? replica.applied() : previousOf(retained.getFirst());
-        written.get(replica.partition()).leadingTo(precedes).forEach(entry -> applied(worker, log, entry));
-        retained.forEach(entry -> applied(worker, log, entry));
+        written.get(replica.partition())
+                .leadingTo(precedes)
+                .forEach(entry -> applied(worker, replica.partition(), entry));
+        retained.forEach(entry -> applied(worker, replica.partition(), entry));
         written.get(replica.partition()).discardUpTo(log.last());
         LogPosition applied = replica.applied();
         boolean agrees = applied.index() == 0
@@ -213,17 +220,27 @@ public final class ReplicaChecks {
         return new LogPosition(entry.previousTerm(), entry.index() - 1);
     }
 
-    private void applied(SimulatedWorker worker, CommittedLog log, Entry entry) {
+    private void applied(SimulatedWorker worker, int partition, Entry entry) {
+        CommittedLog log = committed(partition);
         boolean first = entry.index() > log.last();
         log.applied(entry, worker.id);
         if (first && entry.changes().stream().anyMatch(change -> change instanceof Change.Expire)) {
             cluster.coverage().record(Coverage.RareEvent.KEY_EXPIRED);
+        }
+        if (first) {
+            pages.get(partition).committed(entry);
+            if (entry.changes().stream()
+                    .anyMatch(change ->
+                            change instanceof Change.DeletePage(Bytes key) && PageKeys.isId(Space.PAGES, key))) {
+                cluster.coverage().record(Coverage.RareEvent.PAGES_DROPPED);
+            }
         }
     }
 
     private void checkState(SimulatedWorker worker, ReplicaInspector replica) {
         CommittedLog log = committed(replica.partition());
         log.keys().forEach(stateKey -> checkState(worker, replica, stateKey));
+        pages.get(replica.partition()).checkStore(worker);
         if (replica.applied().index() == log.last()
                 && replica.idempotencyRecords() != log.idempotencyRecords().size()) {
             throw new Violation(

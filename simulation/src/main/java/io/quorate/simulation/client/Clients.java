@@ -33,6 +33,7 @@ public final class Clients {
     private static final long TIMEOUT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
     private static final double SCANS = 0.05;
     private static final double REDIS = 0.2;
+    private static final double COLLECTIONS = 0.25;
     private static final double READS = 0.4;
     private static final double BURSTS = 0.01;
     private static final int MAX_BURST = 8;
@@ -49,6 +50,7 @@ public final class Clients {
     private final WatchCalls watches;
     private final SessionCalls sessions;
     private final RedisConnections redis;
+    private final CollectionCalls collections;
     private final CallRecorder recorder;
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
@@ -69,6 +71,7 @@ public final class Clients {
         this.watches = new WatchCalls(cluster, invariants, partitions, () -> ++lastRequestId);
         this.sessions = new SessionCalls(cluster);
         this.redis = new RedisConnections(cluster, invariants, durability, () -> ++lastRequestId);
+        this.collections = new CollectionCalls(cluster, invariants, durability, () -> ++lastRequestId);
         this.recorder = new CallRecorder(partitioning);
     }
 
@@ -93,9 +96,13 @@ public final class Clients {
         Timeline time = cluster.time;
         SimulatedWorker worker = up.get();
         watches.maintain(worker);
-        if (cluster.hasRedisClients()
-                && worker.core().orElseThrow().level() >= FeatureLevel.V0_3
-                && time.chance(REDIS)) {
+        boolean isUpgraded = worker.core().orElseThrow().level() >= FeatureLevel.V0_3;
+        if (cluster.hasCollections() && isUpgraded && time.chance(COLLECTIONS)) {
+            operations++;
+            collections.operate(worker, faultFree);
+            return;
+        }
+        if (cluster.hasRedisClients() && isUpgraded && time.chance(REDIS)) {
             operations++;
             redis.operate(worker, faultFree);
             return;
@@ -198,6 +205,9 @@ public final class Clients {
     }
 
     public void onResponse(long requestId, ClientReply response) {
+        if (collections.onResponse(requestId, response)) {
+            return;
+        }
         switch (response) {
             case ClientReply.Ran(RunOutcome outcome) -> redis.onResponse(requestId, outcome);
             case ClientReply.Fed(FeedOutcome outcome) -> redis.subscriber().onResponse(requestId, outcome);
@@ -254,8 +264,9 @@ public final class Clients {
         recorder.read(call, outcome, cluster.time.nanos());
     }
 
-    /** Checks that, without faults, every watch and subscriber catches up with the log. */
+    /** Checks that, without faults, every blocked client, watch and subscriber catches up with the log. */
     public void awaitWatches() {
+        collections.awaitEnd();
         watches.awaitEnd();
         redis.subscriber().awaitEnd();
     }
@@ -277,6 +288,7 @@ public final class Clients {
         scans.check(TIMEOUT_NANOS + GRACE_NANOS);
         responses.checkRejected();
         redis.check();
+        collections.check();
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             invariants.committed(partition).reexecutedKeys().forEach(recorder::exclude);
         }

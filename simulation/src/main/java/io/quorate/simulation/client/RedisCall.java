@@ -31,15 +31,13 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     static final String TOKEN_PREFIX = "call:";
 
     /** A rate limiter that also writes an undeclared key and publishes a message. */
-    private static final Bytes SOURCE = Bytes.utf8("""
+    static final RunRequest.Script SCRIPT = script("""
             local count = redis.call('INCR', KEYS[1])
             if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
             local previous = redis.call('SET', KEYS[1] .. ':' .. count % 2, ARGV[1], 'GET')
             redis.call('PUBLISH', 'counts', ARGV[1])
             return {count, previous}
             """);
-
-    static final RunRequest.Script SCRIPT = new RunRequest.Script(sha1(SOURCE), Optional.of(SOURCE));
 
     enum Kind {
         GET,
@@ -142,6 +140,10 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
 
     private static Arguments command(String... words) {
         return new Arguments(Stream.of(words).map(Bytes::utf8).toList());
+    }
+
+    static RunRequest.Script script(String source) {
+        return new RunRequest.Script(sha1(Bytes.utf8(source)), Optional.of(Bytes.utf8(source)));
     }
 
     private static Bytes sha1(Bytes source) {

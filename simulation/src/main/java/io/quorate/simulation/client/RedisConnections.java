@@ -33,13 +33,13 @@ import java.util.function.LongSupplier;
 final class RedisConnections {
 
     private static final int CONNECTIONS = 4;
-    private static final int MAX_VALUE_BYTES = 1_024;
+    static final int MAX_VALUE_BYTES = 1_024;
     private static final double SENDS = 0.5;
 
     /** Long enough for several retries, and short enough that some requests time out. */
-    private static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
+    static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
 
-    private static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+    static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     private static final class Connection {
         final SimulatedWorker worker;

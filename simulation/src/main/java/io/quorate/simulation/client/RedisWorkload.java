@@ -25,7 +25,7 @@ final class RedisWorkload {
     private static final int ABSENT_KEYS = 70;
 
     /** The keys of database 0 share this hash tag, which maps to another partition than database 1. */
-    private static final String HASH_TAG = "{redis}";
+    static final String HASH_TAG = "{redis}";
 
     /** Calls for one partition and database. */
     record Pipeline(int partition, List<RedisCall> calls) {}
@@ -89,6 +89,10 @@ final class RedisWorkload {
     }
 
     private int partitionOf(int database) {
+        return partitionOf(partitioning, database);
+    }
+
+    static int partitionOf(Partitioning partitioning, int database) {
         return partitioning.of(database == 0 ? Bytes.utf8(HASH_TAG) : Databases.prefix(database));
     }
 }

@@ -8,6 +8,8 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Databases;
 import io.quorate.simulation.check.CommittedLog;
@@ -177,8 +179,9 @@ final class ScanCalls {
     }
 
     private static Record project(ScanRequest request, Record record) {
-        if (request.detail() == ScanDetail.VALUES) {
-            return record;
+        if (request.detail() == ScanDetail.VALUES
+                || CollectionType.of(record.value()).isPresent()) {
+            return StoredCollection.summarize(record);
         }
         Value nothing = new Value(Bytes.EMPTY, "", record.value().form());
         return new Record(nothing, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");

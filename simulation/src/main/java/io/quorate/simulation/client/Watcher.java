@@ -6,6 +6,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
@@ -229,7 +230,9 @@ final class Watcher {
     private Optional<KeyChange> change(Entry entry, int item) {
         Revision revision = new Revision(entry.term(), entry.index());
         Optional<KeyChange> change = switch (entry.changes().get(item)) {
-            case Change.Put put -> Optional.of(new KeyChange.Put(put.key(), put.record(), item, entry.logTimeMillis()));
+            case Change.Put put ->
+                Optional.of(new KeyChange.Put(
+                        put.key(), StoredCollection.summarize(put.record()), item, entry.logTimeMillis()));
             case Change.Delete delete ->
                 Optional.of(new KeyChange.Deleted(delete.key(), revision, item, entry.logTimeMillis()));
             case Change.Expire expire

@@ -145,6 +145,32 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
+    public boolean dropsReplacedPages(boolean keepsCollection) {
+        return is(InjectedBug.NEW_TTL_DROPS_PAGES)
+                || (!is(InjectedBug.OVERWRITE_KEEPS_PAGES) && STANDARD.dropsReplacedPages(keepsCollection));
+    }
+
+    @Override
+    public boolean dropsExpiredPages() {
+        return !is(InjectedBug.EXPIRY_KEEPS_PAGES);
+    }
+
+    @Override
+    public boolean blockingPopAwaitsCommit() {
+        return !is(InjectedBug.POP_BEFORE_COMMIT);
+    }
+
+    @Override
+    public boolean mayTimeOut(boolean mayHavePopped) {
+        return is(InjectedBug.TIMEOUT_ABANDONS_POP) || STANDARD.mayTimeOut(mayHavePopped);
+    }
+
+    @Override
+    public boolean queuesRenewedWaiters() {
+        return !is(InjectedBug.FAILOVER_FORGETS_WAITERS);
+    }
+
+    @Override
     public boolean reaches(LogPosition applied, LogPosition required) {
         return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, required);
     }

@@ -111,6 +111,10 @@ public final class Coverage {
         REDIS_PIPELINE_SPLIT,
         REDIS_TIMED_OUT,
         MESSAGE_DELIVERED,
+        /** A blocking pop returned an element after it had waited. */
+        BLOCKED_POP_SERVED,
+        /** A collection with pages was deleted, replaced or expired. */
+        PAGES_DROPPED,
         UPGRADE_ROLLED_BACK,
         UPGRADE_DONE,
         SALVAGED

@@ -94,6 +94,11 @@ public final class SimulatedCluster {
         return !profile.steady() && Math.floorMod(seed, 11L) >= 9;
     }
 
+    /** Whether the Redis clients also use collections. Those of every other seed do. */
+    public boolean hasCollections() {
+        return hasRedisClients() && Math.floorMod(seed, 11L) == 10;
+    }
+
     public Releases releases() {
         return releases;
     }

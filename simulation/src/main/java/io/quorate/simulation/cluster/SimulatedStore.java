@@ -171,6 +171,9 @@ final class SimulatedStore {
             if (cluster.hasBug(InjectedBug.SNAPSHOT_FORGETS_REPEATS)) {
                 chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.IDEMPOTENCY);
             }
+            if (cluster.hasBug(InjectedBug.SNAPSHOT_OMITS_PAGES)) {
+                chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.PAGES);
+            }
             Bytes name = cluster.chunks().put(chunk);
             boolean last = chunks.isEmpty();
             worker.submit(core -> core.chunkRead(partition, transfer, name, last, CHUNKS * 8L, worker.now()));

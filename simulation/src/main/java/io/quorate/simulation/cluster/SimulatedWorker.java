@@ -1,5 +1,6 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
@@ -10,6 +11,7 @@ import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
@@ -90,6 +92,11 @@ public final class SimulatedWorker {
     /** Returns the incarnation of the last startup from this disk. */
     long incarnation() {
         return incarnation;
+    }
+
+    /** Returns the number by which slot records identify the running process. */
+    public long gateway() {
+        return Bytes.utf8(diskId + "/" + incarnation).hash(0);
     }
 
     /** Returns a counter that increases at every start and stop of the process. */
@@ -366,6 +373,12 @@ public final class SimulatedWorker {
     public void request(long requestId, ClientRequest request, long timeoutNanos) {
         time.publish(new Event.RequestReceived(requestId, id, request));
         submit(running -> running.request(requestId, request, now().monotonicNanos() + timeoutNanos, now()));
+    }
+
+    /** Sends a blocking Redis command. */
+    public void block(long requestId, RunRequest request, long attemptTimeoutNanos) {
+        time.publish(new Event.RequestReceived(requestId, id, new ClientRequest.Run(request)));
+        submit(running -> running.block(requestId, "", request, attemptTimeoutNanos, now()));
     }
 
     /** Submits an input to the core, unless the worker is down. */

@@ -20,6 +20,10 @@ public enum Invariant {
     WATCH_IS_WHOLE("a watch delivers every committed change of its keys exactly once, in log order"),
     MESSAGES_ARRIVE_IN_ORDER(
             "a subscriber receives only committed messages, without gaps and in the order of each publisher"),
+    NO_PAGE_LEAKS("every stored page belongs to a collection"),
+    NO_PAGE_IS_MISSING("every page that a collection refers to is stored, and belongs to no other collection"),
+    POPPED_EXACTLY_ONCE("a popped element reaches exactly one client, unless the outcome of its pop is unknown"),
+    WAITERS_ARE_SERVED("without faults, no client stays blocked while its key has elements"),
     TTL_RUNS_IN_TRUE_TIME("a TTL counts down in true time, regardless of wall clock steps"),
     LINEARIZABLE("the history of each key is linearizable"),
     ANSWERED_IN_TIME("every call gets a response soon after its deadline, unless its worker is lost"),

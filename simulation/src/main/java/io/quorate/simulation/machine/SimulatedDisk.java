@@ -205,9 +205,18 @@ public final class SimulatedDisk {
     }
 
     public boolean hasPages(int partition) {
-        return !records(partition)
-                .tailMap(new StateKey(Space.PAGES, Bytes.EMPTY))
-                .isEmpty();
+        return !pages(partition).isEmpty();
+    }
+
+    /** Returns a view of the pages of collections. */
+    public Map<StateKey, Record> pages(int partition) {
+        return records(partition).tailMap(new StateKey(Space.PAGES, Bytes.EMPTY));
+    }
+
+    /** Returns the index of the last entry that the store contains. */
+    public long applied(int partition) {
+        Stored replica = stored.get(partition);
+        return replica == null ? 0 : replica.meta().applied().index();
     }
 
     /** Returns the records of client keys from {@code from} on, in ascending order. */

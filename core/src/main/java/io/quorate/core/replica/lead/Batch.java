@@ -257,10 +257,12 @@ final class Batch {
         };
         if (isStillExpired) {
             add(expire);
-            dropPages(
-                    current instanceof Lookup.Found(Record record)
-                            ? StoredCollection.idOf(record.value())
-                            : due.pagesId());
+            if (context.rules.dropsExpiredPages()) {
+                dropPages(
+                        current instanceof Lookup.Found(Record record)
+                                ? StoredCollection.idOf(record.value())
+                                : due.pagesId());
+            }
             expire.clientKey()
                     .ifPresent(key -> events.expired(key).forEach(message -> add(new Change.Publish(message))));
         }

@@ -252,7 +252,8 @@ final class Runs {
         }
         long index = Math.max(log.lastIndex(), run.view.requiredIndex());
         Evaluated evaluated = new Evaluated(run, log, index, context.nanos());
-        if (index > replica.table().applied().index()) {
+        if (index > replica.table().applied().index()
+                && (run.waiter == null || context.rules.blockingPopAwaitsCommit())) {
             uncommitted.addLast(evaluated);
         } else {
             committed(evaluated);

@@ -166,10 +166,10 @@ final class Waiters {
 
     void renew(Origin origin, RunRequest request, BlockingCommand command) {
         Waiter known = waiters.get(client(origin, request));
-        if (known == null) {
-            add(origin, request, command).queues.forEach(this::invalidate);
-        } else {
+        if (known != null) {
             known.expiresNanos = context.nanos() + EXPIRY_NANOS;
+        } else if (context.rules.queuesRenewedWaiters()) {
+            add(origin, request, command).queues.forEach(this::invalidate);
         }
     }
 

@@ -291,7 +291,7 @@ final class Writes {
         change.clientKey()
                 .flatMap(key -> found(attempt, key))
                 .map(before -> StoredCollection.idOf(before.value()))
-                .filter(id -> !id.equals(kept))
+                .filter(id -> context.rules.dropsReplacedPages(id.equals(kept)))
                 .ifPresent(batch::dropPages);
     }
 

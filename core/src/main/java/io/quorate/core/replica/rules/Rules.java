@@ -199,6 +199,31 @@ public interface Rules {
         return answersRetry || !wasRetried;
     }
 
+    /** Whether a write other than a Redis command drops the pages that its key had. A new TTL keeps the collection. */
+    default boolean dropsReplacedPages(boolean keepsCollection) {
+        return !keepsCollection;
+    }
+
+    /** Whether the entry that removes an expired collection drops its pages. Nothing would find them later. */
+    default boolean dropsExpiredPages() {
+        return true;
+    }
+
+    /** Whether a blocking pop is answered only once it is committed. Otherwise a successor could pop the element again. */
+    default boolean blockingPopAwaitsCommit() {
+        return true;
+    }
+
+    /** Whether a blocked client whose timeout has passed is told so. An attempt in flight may have taken an element. */
+    default boolean mayTimeOut(boolean mayHavePopped) {
+        return !mayHavePopped;
+    }
+
+    /** Whether a leader queues a renewed waiter that it does not know. Queues are in memory, and a failover loses them. */
+    default boolean queuesRenewedWaiters() {
+        return true;
+    }
+
     /** Whether a session has expired at that log time. All its writes are then rejected, even first attempts. */
     default boolean hasEnded(long endsMillis, long logTimeMillis) {
         return endsMillis <= logTimeMillis;

@@ -1,0 +1,214 @@
+package io.quorate.simulation.client;
+
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.simulation.cluster.Coverage;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Invariant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Consumers of job queues. Each waits in a blocking pop, and sends the next one as soon as it has an element.
+ *
+ * <p>Every element that a client receives must have been taken for it by a committed pop. Every committed pop must reach a
+ * client, unless a client of the same worker process was left without an outcome.
+ */
+final class BlockingPops {
+
+    static final int MAX_WAITERS = 6;
+
+    private static final List<String> TIMEOUTS_SECONDS = List.of("0", "0", "0.002", "0.02", "0.5", "3");
+    private static final double INTERRUPTIONS = 0.3;
+    private static final double DISCONNECTS = 0.1;
+    private static final long MAX_PAUSE_MICROS = 20_000;
+    private static final int END_POLLS = 40;
+    private static final long END_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
+
+    private record Waiter(
+            CollectionLog log, List<String> command, SimulatedWorker worker, long gateway, boolean faultFree) {
+        boolean isOpen() {
+            return worker.isUp() && worker.gateway() == gateway;
+        }
+    }
+
+    private final SimulatedCluster cluster;
+    private final LongSupplier requestIds;
+    private final Map<Long, Waiter> waiting = new TreeMap<>();
+    private final List<Waiter> withoutOutcome = new ArrayList<>();
+    private final Set<Long> unblocked = new HashSet<>();
+    private int pausing;
+    private boolean isEnding;
+
+    BlockingPops(SimulatedCluster cluster, LongSupplier requestIds) {
+        this.cluster = cluster;
+        this.requestIds = requestIds;
+    }
+
+    /** Starts a consumer at this worker if there are too few. Sometimes interrupts one, just when a push may wake it. */
+    void maintain(CollectionLog log, SimulatedWorker worker, boolean faultFree) {
+        removeDisconnected();
+        if (waiting.size() + pausing < MAX_WAITERS) {
+            send(new Waiter(log, anyCommand(), worker, worker.gateway(), faultFree));
+        }
+        if (!faultFree && cluster.time.chance(INTERRUPTIONS)) {
+            cluster.time.within(1, MAX_PAUSE_MICROS, () -> unblockOldest(log));
+        }
+    }
+
+    private void unblockOldest(CollectionLog log) {
+        waiting.entrySet().stream()
+                .filter(each -> each.getValue().log() == log && each.getValue().isOpen())
+                .findFirst()
+                .ifPresent(oldest -> {
+                    long requestId = oldest.getKey();
+                    SimulatedWorker worker = oldest.getValue().worker();
+                    boolean isDisconnected = cluster.time.chance(DISCONNECTS);
+                    unblocked.add(requestId);
+                    worker.submit(core -> core.unblock(requestId, isDisconnected, worker.now()));
+                });
+    }
+
+    private void removeDisconnected() {
+        waiting.values().stream().filter(waiter -> !waiter.isOpen()).forEach(withoutOutcome::add);
+        waiting.values().removeIf(waiter -> !waiter.isOpen());
+    }
+
+    private List<String> anyCommand() {
+        String timeout = TIMEOUTS_SECONDS.get(cluster.time.random().nextInt(TIMEOUTS_SECONDS.size()));
+        String queue = CollectionWorkload.QUEUE;
+        return switch (cluster.time.random().nextInt(5)) {
+            case 0 -> List.of("BZPOPMIN", CollectionWorkload.PRIORITY_QUEUE, timeout);
+            case 1 -> List.of("BLMOVE", queue, CollectionWorkload.TAKEN, "RIGHT", "LEFT", timeout);
+            case 2 -> List.of("BRPOP", queue, CollectionWorkload.TAKEN, timeout);
+            default -> List.of("BRPOP", queue, timeout);
+        };
+    }
+
+    private void send(Waiter waiter) {
+        long requestId = requestIds.getAsLong();
+        waiting.put(requestId, waiter);
+        RunRequest request = new RunRequest(
+                waiter.log().partition,
+                cluster.topology().partitions(),
+                waiter.log().database,
+                RedisConnections.MAX_VALUE_BYTES,
+                true,
+                List.of(Unit.of(CollectionCall.arguments(waiter.command()))),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        waiter.worker().block(requestId, request, RedisConnections.TIMEOUT_NANOS);
+    }
+
+    /** Returns false if the request is that of another client. */
+    boolean onResponse(long requestId, ClientReply response) {
+        Waiter waiter = waiting.remove(requestId);
+        if (waiter == null) {
+            return false;
+        }
+        if (response instanceof ClientReply.Ran(RunOutcome.Done done)) {
+            answered(waiter, done, unblocked.contains(requestId));
+        } else {
+            requireFaults(waiter, response);
+            if (response instanceof ClientReply.Ran(RunOutcome.Unknown _)) {
+                withoutOutcome.add(waiter);
+            }
+        }
+        return true;
+    }
+
+    private void answered(Waiter waiter, RunOutcome.Done done, boolean wasUnblocked) {
+        Reply reply = done.replies().getFirst();
+        Optional<String> element =
+                CollectionCall.flatten(reply).filter(CollectionCall::isElement).findFirst();
+        if (element.isPresent()) {
+            if (!waiter.log().undelivered().remove(new CollectionLog.Pop(waiter.gateway(), element.get()))) {
+                throw waiter.log()
+                        .violation(
+                                Invariant.POPPED_EXACTLY_ONCE,
+                                "%s returned %s, but no committed pop took it for this client"
+                                        .formatted(waiter.command(), element.get()));
+            }
+            if (done.waitedNanos() > 0) {
+                cluster.coverage().record(Coverage.RareEvent.BLOCKED_POP_SERVED);
+            }
+            pausing++;
+            cluster.time.within(1, MAX_PAUSE_MICROS, () -> {
+                pausing--;
+                if (waiter.isOpen() && !isEnding) {
+                    send(waiter);
+                }
+            });
+        } else if (reply instanceof Reply.Failure(String text) && text.startsWith(Problem.DISK_FULL.redisError())) {
+            requireFaults(waiter, text);
+        } else if (reply instanceof Reply.Failure(String text)
+                ? !text.startsWith("WRONGTYPE")
+                : waiter.command().getLast().equals("0") && !wasUnblocked) {
+            throw waiter.log().violation(Invariant.WAITERS_ARE_SERVED, waiter.command() + " returned " + reply);
+        }
+    }
+
+    private static void requireFaults(Waiter waiter, Object response) {
+        if (waiter.faultFree()) {
+            throw waiter.log()
+                    .violation(
+                            Invariant.CALM_SUCCEEDS,
+                            "without faults, %s returned %s".formatted(waiter.command(), response));
+        }
+    }
+
+    /** @param refill gives a database's queues an element for each waiter, through a worker */
+    void awaitEnd(BiConsumer<CollectionLog, SimulatedWorker> refill) {
+        isEnding = true;
+        awaitNone(waiter -> !waiter.log().elements(waiter.command().get(1)).isEmpty());
+        Map<Integer, Waiter> byDatabase = new TreeMap<>();
+        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database, waiter));
+        byDatabase.values().forEach(waiter -> refill.accept(waiter.log(), waiter.worker()));
+        awaitNone(_ -> true);
+    }
+
+    private void awaitNone(Predicate<Waiter> isDue) {
+        for (int attempt = 0; ; attempt++) {
+            removeDisconnected();
+            Waiter due = waiting.values().stream().filter(isDue).findFirst().orElse(null);
+            if (due == null) {
+                return;
+            }
+            if (attempt == END_POLLS) {
+                throw due.log()
+                        .violation(
+                                Invariant.WAITERS_ARE_SERVED,
+                                "without faults, %s at %s stays blocked although there are elements"
+                                        .formatted(due.command(), due.worker().id));
+            }
+            cluster.time.runUntil(cluster.time.nanos() + END_PAUSE_NANOS);
+        }
+    }
+
+    /** Checks at the end of a run that each undelivered element has a client whose outcome is unknown. */
+    void check(CollectionLog log) {
+        for (CollectionLog.Pop pop : log.undelivered()) {
+            Waiter owner = withoutOutcome.stream()
+                    .filter(waiter -> waiter.log() == log && waiter.gateway() == pop.gateway())
+                    .findFirst()
+                    .orElseThrow(() -> log.violation(
+                            Invariant.POPPED_EXACTLY_ONCE, pop.element() + " was popped, but no client received it"));
+            withoutOutcome.remove(owner);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.quorate.simulation.client;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Invariant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends calls on the collections of two databases, and checks their replies against the {@link CollectionLog}. The
+ * databases are flushed by the other clients.
+ */
+final class CollectionCalls {
+
+    private static final int DATABASES = 2;
+    private static final int MAX_IN_FLIGHT = 6;
+    private static final double HTTP_WRITES = 0.1;
+
+    /** Receives the token of an HTTP write that stores no value. */
+    private static final Bytes TOKEN_KEY = Bytes.utf8(RedisWorkload.HASH_TAG + "token");
+
+    private record Request(
+            CollectionLog log,
+            List<CollectionCall> calls,
+            SimulatedWorker worker,
+            long processEpoch,
+            CollectionLog.Step start,
+            long startIndex,
+            long sentNanos,
+            boolean faultFree) {
+        boolean isOpen() {
+            return worker.processEpoch() == processEpoch;
+        }
+    }
+
+    private final SimulatedCluster cluster;
+    private final DurabilityCheck durability;
+    private final LongSupplier requestIds;
+    private final CollectionWorkload workload;
+    private final BlockingPops blocking;
+    private final List<CollectionLog> logs = new ArrayList<>();
+    private final Map<Long, Request> inFlight = new TreeMap<>();
+
+    /** The calls that must never run. */
+    private final Map<CollectionCall, CollectionLog> rejected = new LinkedHashMap<>();
+
+    CollectionCalls(
+            SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, LongSupplier requestIds) {
+        this.cluster = cluster;
+        this.durability = durability;
+        this.requestIds = requestIds;
+        this.workload = new CollectionWorkload(cluster.time.random());
+        Partitioning partitioning = new Partitioning(cluster.topology().partitions());
+        for (int database = 0; database < DATABASES && cluster.hasCollections(); database++) {
+            int partition = RedisWorkload.partitionOf(partitioning, database);
+            logs.add(new CollectionLog(database, partition, invariants.committed(partition)));
+        }
+        this.blocking = new BlockingPops(cluster, requestIds);
+    }
+
+    void operate(SimulatedWorker worker, boolean faultFree) {
+        CollectionLog log = logs.get(cluster.time.random().nextInt(DATABASES));
+        blocking.maintain(log, worker, faultFree);
+        inFlight.values().removeIf(request -> !request.isOpen());
+        if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {
+            boolean isHttp = log.database == 0 && cluster.time.chance(HTTP_WRITES);
+            send(log, isHttp ? List.of(workload.httpWrite()) : workload.pipeline(log), worker, faultFree);
+        }
+    }
+
+    private void send(CollectionLog log, List<CollectionCall> calls, SimulatedWorker worker, boolean faultFree) {
+        calls.forEach(log::sent);
+        long requestId = requestIds.getAsLong();
+        long now = cluster.time.nanos();
+        inFlight.put(
+                requestId,
+                new Request(log, calls, worker, worker.processEpoch(), log.last(), log.log.last(), now, faultFree));
+        ClientRequest request = calls.getFirst().form() == CollectionCall.Form.HTTP
+                ? new ClientRequest.Write(httpWrite(calls.getFirst()))
+                : new ClientRequest.Run(new RunRequest(
+                        log.partition,
+                        cluster.topology().partitions(),
+                        log.database,
+                        RedisConnections.MAX_VALUE_BYTES,
+                        calls.stream().anyMatch(call -> call.form() != CollectionCall.Form.READ),
+                        calls.stream().map(CollectionCall::unit).toList(),
+                        calls.stream().anyMatch(call -> call.form() == CollectionCall.Form.SCRIPT)
+                                ? List.of(CollectionCall.SCRIPT)
+                                : List.of(),
+                        Optional.empty(),
+                        Optional.empty()));
+        worker.request(requestId, request, RedisConnections.TIMEOUT_NANOS);
+    }
+
+    private static WriteRequest httpWrite(CollectionCall call) {
+        List<String> words = call.commands().getFirst();
+        Bytes key = Bytes.utf8(words.get(1));
+        Value token = Value.raw(Bytes.utf8(call.token()), "");
+        Command storeToken = new Command.Put(TOKEN_KEY, token);
+        if (words.getFirst().equals("DEL")) {
+            return new WriteRequest(List.of(new Command.Delete(key), storeToken), Optional.empty());
+        }
+        Lifetime ttl = new Lifetime.For(Long.parseLong(words.getLast()));
+        return words.getFirst().equals("SET")
+                ? WriteRequest.of(new Command.Put(key, token, Condition.ALWAYS, ttl))
+                : new WriteRequest(
+                        List.of(new Command.Retime(key, ttl, Condition.ALWAYS), storeToken), Optional.empty());
+    }
+
+    /** Returns false if the request is that of another client. */
+    boolean onResponse(long requestId, ClientReply response) {
+        Request request = inFlight.remove(requestId);
+        if (request == null) {
+            return blocking.onResponse(requestId, response);
+        }
+        switch (response) {
+            case ClientReply.Ran(RunOutcome.Done done) -> checkReplies(request, done.replies());
+            case ClientReply.Written(Outcome.Applied _) ->
+                acknowledged(request, request.calls().getFirst(), request.start());
+            case ClientReply.Written(Outcome.ConditionFailed _) -> reject(request, 0);
+            case ClientReply.Ran(RunOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
+                requireFaults(request, response);
+                reject(request, 0);
+            }
+            default -> requireFaults(request, response);
+        }
+        return true;
+    }
+
+    private void checkReplies(Request request, List<Reply> replies) {
+        CollectionLog log = request.log();
+        CollectionLog.Step previous = request.start();
+        for (int i = 0; i < replies.size(); i++) {
+            CollectionCall call = request.calls().get(i);
+            List<String> reply = call.normalize(replies.get(i));
+            if (replies.get(i) instanceof Reply.Failure(String text)
+                    && text.startsWith(Problem.DISK_FULL.redisError())) {
+                requireFaults(request, text);
+                rejected.put(call, log);
+            } else if (call.form() == CollectionCall.Form.READ) {
+                previous = log.explain(call, reply, previous, request.startIndex())
+                        .orElseThrow(() -> log.violation(
+                                Invariant.LINEARIZABLE,
+                                "%s returned %s, but no state after entry %d explains that"
+                                        .formatted(call, reply, request.startIndex())));
+            } else {
+                previous = acknowledged(request, call, previous);
+                if (!reply.equals(previous.reply())) {
+                    throw log.violation(
+                            Invariant.CONDITIONS_FOLLOW_THE_LOG,
+                            "%s returned %s, but in entry %d the log implies %s"
+                                    .formatted(call, reply, previous.index(), previous.reply()));
+                }
+            }
+        }
+        reject(request, replies.size());
+    }
+
+    /** Returns the step of an acknowledged write, which must come after {@code previous}. */
+    private CollectionLog.Step acknowledged(Request request, CollectionCall call, CollectionLog.Step previous) {
+        CollectionLog log = request.log();
+        CollectionLog.Step step = log.stepOf(call)
+                .orElseThrow(() -> log.violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call + " is not committed"));
+        if (step.number() <= previous.number()) {
+            throw log.violation(Invariant.LINEARIZABLE, call + " ran before an earlier call");
+        }
+        long term = log.log.at(step.index()).orElseThrow().term();
+        durability.acknowledged(log.partition, new Revision(term, step.index()));
+        return step;
+    }
+
+    private void reject(Request request, int from) {
+        request.calls().stream().skip(from).forEach(call -> rejected.put(call, request.log()));
+    }
+
+    private static void requireFaults(Request request, Object response) {
+        if (request.faultFree()) {
+            throw request.log()
+                    .violation(
+                            Invariant.CALM_SUCCEEDS,
+                            "without faults, %s returned %s".formatted(request.calls(), response));
+        }
+    }
+
+    /** Checks that, without faults, blocked clients get the elements that are there, and those that are added. */
+    void awaitEnd() {
+        blocking.awaitEnd((log, worker) -> send(log, List.of(workload.refill(BlockingPops.MAX_WAITERS)), worker, true));
+    }
+
+    /** Checks at the end of a run that no request hangs, no rejected call has run, and every pop is accounted for. */
+    void check() {
+        long dueNanos = cluster.time.nanos() - RedisConnections.TIMEOUT_NANOS - RedisConnections.GRACE_NANOS;
+        for (Request request : inFlight.values()) {
+            if (request.isOpen() && request.sentNanos() < dueNanos) {
+                throw request.log().violation(Invariant.ANSWERED_IN_TIME, "no response: " + request.calls());
+            }
+        }
+        rejected.forEach((call, log) -> log.stepOf(call).ifPresent(step -> {
+            throw log.violation(
+                    Invariant.REFUSED_IS_NOT_APPLIED,
+                    "%s did not run according to its reply, but is in entry %d".formatted(call, step.index()));
+        }));
+        logs.forEach(blocking::check);
+    }
+}

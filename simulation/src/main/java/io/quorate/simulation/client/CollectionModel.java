@@ -1,0 +1,151 @@
+package io.quorate.simulation.client;
+
+import io.quorate.api.Record;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A model of the commands that {@link CollectionWorkload} sends, independent of the core. A value of any type is a plain
+ * list of elements, and a reply has the form of {@link CollectionCall#flatten}.
+ */
+final class CollectionModel {
+
+    private static final List<String> OK = List.of("OK");
+    private static final List<String> WRONG_TYPE = List.of("WRONGTYPE");
+
+    /**
+     * A value and its expiry in log time.
+     *
+     * @param type as TYPE returns it
+     */
+    record Stored(String type, List<String> elements, long expiresMillis) {}
+
+    private final Map<String, Stored> keys;
+    private final long nowMillis;
+
+    CollectionModel(Map<String, Stored> before, long logTimeMillis) {
+        this.keys = new HashMap<>(before);
+        this.nowMillis = logTimeMillis;
+        keys.values().removeIf(stored -> stored.expiresMillis() <= logTimeMillis);
+    }
+
+    Map<String, Stored> keys() {
+        return keys;
+    }
+
+    List<String> run(List<String> command) {
+        String key = command.get(1);
+        return switch (command.getFirst()) {
+            case "DEL" -> number(keys.remove(key) == null ? 0 : 1);
+            case "SET" -> {
+                keys.put(key, new Stored("string", List.of(), nowMillis + lastNumber(command)));
+                yield OK;
+            }
+            case "PEXPIRE" -> {
+                long expiresMillis = nowMillis + lastNumber(command);
+                keys.computeIfPresent(key, (_, old) -> new Stored(old.type(), old.elements(), expiresMillis));
+                yield number(keys.containsKey(key) ? 1 : 0);
+            }
+            case "RENAME" -> store(command.get(2), Optional.ofNullable(keys.remove(key))) ? OK : List.of("ERR");
+            case "COPY" -> number(store(command.get(2), Optional.ofNullable(keys.get(key))) ? 1 : 0);
+            case "LMOVE" -> move(key, command.get(2));
+            default -> runOnCollection(command, key);
+        };
+    }
+
+    private boolean store(String key, Optional<Stored> value) {
+        value.ifPresent(stored -> keys.put(key, stored));
+        return value.isPresent();
+    }
+
+    private List<String> move(String source, String destination) {
+        if (keys.containsKey(source) && !accepts(destination, "list")) {
+            return WRONG_TYPE;
+        }
+        List<String> popped = run(List.of("RPOP", source, "1"));
+        if (popped.stream().anyMatch(CollectionCall::isElement)) {
+            run(List.of("LPUSH", destination, popped.getFirst()));
+        }
+        return popped;
+    }
+
+    private boolean accepts(String key, String type) {
+        Stored stored = keys.get(key);
+        return stored == null || stored.type().equals(type);
+    }
+
+    private List<String> runOnCollection(List<String> command, String key) {
+        String type = switch (command.getFirst().charAt(0)) {
+            case 'H' -> "hash";
+            case 'S' -> "set";
+            case 'Z' -> "zset";
+            case 'X' -> "stream";
+            default -> "list";
+        };
+        if (!accepts(key, type)) {
+            return WRONG_TYPE;
+        }
+        Stored before = keys.getOrDefault(key, new Stored(type, List.of(), Record.NEVER));
+        List<String> elements = new ArrayList<>(before.elements());
+        List<String> reply = change(command, elements);
+        if (elements.isEmpty() && !(type.equals("stream") && keys.containsKey(key))) {
+            keys.remove(key);
+        } else {
+            keys.put(key, new Stored(type, elements, before.expiresMillis()));
+        }
+        return reply;
+    }
+
+    private static List<String> change(List<String> command, List<String> elements) {
+        List<String> given = command.stream().filter(CollectionCall::isElement).toList();
+        int size = elements.size();
+        return switch (command.getFirst()) {
+            case "LPUSH" -> {
+                elements.addAll(0, given.reversed());
+                yield number(elements.size());
+            }
+            case "RPUSH", "XADD" -> {
+                elements.addAll(given);
+                yield command.getFirst().equals("XADD") ? List.of() : number(elements.size());
+            }
+            case "HSET", "SADD", "ZADD" -> {
+                elements.addAll(given);
+                elements.sort(null);
+                yield number(given.size());
+            }
+            case "HDEL", "SREM", "ZREM" -> {
+                elements.removeAll(given);
+                yield number(size - elements.size());
+            }
+            case "LPOP", "ZPOPMIN" -> removeFirst(elements, lastNumber(command));
+            case "RPOP" -> removeFirst(elements.reversed(), lastNumber(command));
+            case "LTRIM" -> {
+                removeFirst(elements.reversed(), size - lastNumber(command) - 1);
+                yield OK;
+            }
+            case "XTRIM" ->
+                number(removeFirst(elements, size - lastNumber(command)).size());
+            case "LRANGE", "HKEYS", "SMEMBERS", "ZRANGE", "XRANGE" -> List.copyOf(elements);
+            default -> throw new IllegalArgumentException("the model lacks " + command.getFirst());
+        };
+    }
+
+    private static List<String> removeFirst(List<String> elements, int count) {
+        List<String> removed = new ArrayList<>();
+        while (removed.size() < count && !elements.isEmpty()) {
+            removed.add(elements.removeFirst());
+        }
+        return removed;
+    }
+
+    private static int lastNumber(List<String> command) {
+        return Integer.parseInt(command.getLast());
+    }
+
+    private static List<String> number(int number) {
+        return List.of(Integer.toString(number));
+    }
+}

@@ -1,0 +1,185 @@
+package io.quorate.simulation.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Generates calls on two keys of each type. Elements are unique, and so large that a few of them need pages. A string that
+ * replaces a collection expires soon.
+ */
+final class CollectionWorkload {
+
+    /** The keys that blocking pops wait for. */
+    static final String QUEUE = key(Type.LIST, 0);
+
+    static final String PRIORITY_QUEUE = key(Type.ZSET, 0);
+
+    /** The destination of BLMOVE. */
+    static final String TAKEN = key(Type.LIST, 1);
+
+    private static final int MAX_CALLS = 4;
+    private static final int MAX_COMMANDS = 3;
+    private static final int MAX_ELEMENTS = 6;
+    private static final int MAX_PADDING = 400;
+    private static final int MAX_TTL_MILLIS = 2_000;
+    private static final double READS = 0.25;
+    private static final double BULK = 0.03;
+
+    /** Enough for a tree of three levels. */
+    private static final int BULK_ELEMENTS = 70;
+
+    private enum Type {
+        LIST,
+        HASH,
+        SET,
+        ZSET,
+        STREAM
+    }
+
+    private final RandomGenerator random;
+    private long tokens;
+    private long elements;
+
+    CollectionWorkload(RandomGenerator random) {
+        this.random = random;
+    }
+
+    static List<String> keys() {
+        return Stream.of(Type.values())
+                .flatMap(type -> Stream.of(key(type, 0), key(type, 1)))
+                .toList();
+    }
+
+    private static String key(Type type, int number) {
+        return RedisWorkload.HASH_TAG + type.name().toLowerCase(Locale.ROOT) + "-" + number;
+    }
+
+    /** Returns calls that mostly use one type, so that their changes merge. */
+    List<CollectionCall> pipeline(CollectionLog log) {
+        Type type = anyType();
+        List<CollectionCall> calls = new ArrayList<>();
+        for (int i = random.nextInt(MAX_CALLS); i >= 0; i--) {
+            if (random.nextDouble() < READS) {
+                calls.add(call(CollectionCall.Form.READ, List.of(read(type))));
+            } else {
+                List<List<String>> commands = Stream.generate(() -> write(type, log))
+                        .limit(1L + random.nextInt(MAX_COMMANDS))
+                        .toList();
+                calls.add(call(
+                        random.nextBoolean() ? CollectionCall.Form.SCRIPT : CollectionCall.Form.TRANSACTION, commands));
+            }
+        }
+        return calls;
+    }
+
+    CollectionCall httpWrite() {
+        return call(CollectionCall.Form.HTTP, List.of(deleteOrExpire(key(anyType(), random.nextInt(2)))));
+    }
+
+    /** Replaces both queues by that many elements. */
+    CollectionCall refill(int count) {
+        return call(
+                CollectionCall.Form.TRANSACTION,
+                List.of(
+                        List.of("DEL", QUEUE),
+                        List.of("DEL", PRIORITY_QUEUE),
+                        add(Type.LIST, QUEUE, count),
+                        add(Type.ZSET, PRIORITY_QUEUE, count)));
+    }
+
+    private CollectionCall call(CollectionCall.Form form, List<List<String>> commands) {
+        return new CollectionCall(form, CollectionCall.TOKEN_PREFIX + ++tokens, commands);
+    }
+
+    private Type anyType() {
+        return random.nextInt(3) == 0 ? Type.LIST : Type.values()[random.nextInt(Type.values().length)];
+    }
+
+    private List<String> read(Type type) {
+        String key = key(type, random.nextInt(2));
+        return switch (type) {
+            case LIST -> List.of("LRANGE", key, "0", "-1");
+            case HASH -> List.of("HKEYS", key);
+            case SET -> List.of("SMEMBERS", key);
+            case ZSET -> List.of("ZRANGE", key, "0", "-1");
+            case STREAM -> List.of("XRANGE", key, "-", "+");
+        };
+    }
+
+    private List<String> write(Type type, CollectionLog log) {
+        int number = random.nextInt(2);
+        String key = key(type, number);
+        String other = key(type, 1 - number);
+        int count = 1 + random.nextInt(MAX_ELEMENTS);
+        return switch (random.nextInt(24)) {
+            case 0 -> deleteOrExpire(key);
+            case 1 -> List.of("RENAME", key, other);
+            case 2 -> random.nextBoolean() ? List.of("COPY", key, other, "REPLACE") : deleteOrExpire(key);
+            case 3, 4, 5, 6, 7, 8, 9, 10 -> remove(type, key, other, count, log.elements(key));
+            default -> add(type, key, random.nextDouble() < BULK ? BULK_ELEMENTS : count);
+        };
+    }
+
+    private List<String> deleteOrExpire(String key) {
+        String ttl = Integer.toString(1 + random.nextInt(MAX_TTL_MILLIS));
+        return switch (random.nextInt(3)) {
+            case 0 -> List.of("DEL", key);
+            case 1 -> List.of("SET", key, "text", "PX", ttl);
+            default -> List.of("PEXPIRE", key, ttl);
+        };
+    }
+
+    /** An element's score is its number, so all types but lists are ordered by name. */
+    private List<String> add(Type type, String key, int count) {
+        List<String> command = new ArrayList<>(
+                switch (type) {
+                    case LIST -> List.of(random.nextBoolean() ? "LPUSH" : "RPUSH", key);
+                    case HASH -> List.of("HSET", key);
+                    case SET -> List.of("SADD", key);
+                    case ZSET -> List.of("ZADD", key);
+                    case STREAM -> List.of("XADD", key, "*", "field");
+                });
+        for (int i = type == Type.STREAM ? 1 : count; i > 0; i--) {
+            String number = Long.toString(1_000_000 + ++elements);
+            String element =
+                    CollectionCall.ELEMENT_PREFIX + number + CollectionCall.PADDING.repeat(random.nextInt(MAX_PADDING));
+            command.addAll(
+                    switch (type) {
+                        case HASH -> List.of(element, "value");
+                        case ZSET -> List.of(number, element);
+                        case LIST, SET, STREAM -> List.of(element);
+                    });
+        }
+        return command;
+    }
+
+    /** @param present the key's committed elements */
+    private List<String> remove(Type type, String key, String other, int count, List<String> present) {
+        String number = Integer.toString(count);
+        String half = Integer.toString(present.size() / 2);
+        return switch (type) {
+            case LIST ->
+                switch (random.nextInt(6)) {
+                    case 0 -> List.of("LTRIM", key, "0", half);
+                    case 1, 2 -> List.of("LMOVE", key, other, "RIGHT", "LEFT");
+                    default -> List.of(random.nextBoolean() ? "LPOP" : "RPOP", key, number);
+                };
+            case HASH -> removeSome("HDEL", key, count, present);
+            case SET -> removeSome("SREM", key, count, present);
+            case ZSET ->
+                random.nextBoolean() ? List.of("ZPOPMIN", key, number) : removeSome("ZREM", key, count, present);
+            case STREAM -> List.of("XTRIM", key, "MAXLEN", half);
+        };
+    }
+
+    private List<String> removeSome(String name, String key, int count, List<String> present) {
+        List<String> command = new ArrayList<>(List.of(name, key, "absent"));
+        for (int i = Math.min(2 * count, present.size()); i > 0; i--) {
+            command.add(present.get(random.nextInt(present.size())));
+        }
+        return command;
+    }
+}
