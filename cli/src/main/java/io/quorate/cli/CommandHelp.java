@@ -98,10 +98,10 @@ public final class CommandHelp extends Help {
             return super.commandList();
         }
         Map<String, Map<String, Help>> groups = new LinkedHashMap<>();
-        ENTRIES.forEach((name, entry) -> subcommands().forEach((word, help) -> {
+        ENTRIES.forEach((name, entry) -> subcommands().forEach((subcommand, help) -> {
             if (help.commandSpec().qualifiedName().equals(name)) {
                 groups.computeIfAbsent(entry.group(), _ -> new LinkedHashMap<>())
-                        .put(word, help);
+                        .put(subcommand, help);
             }
         }));
         StringBuilder text = new StringBuilder();

@@ -15,16 +15,16 @@ final class HelpCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "COMMAND", description = "Command to describe. Default: lists all commands.")
-    private List<String> words = List.of();
+    private List<String> names = List.of();
 
     @Override
     public Integer call() throws CommandFailedException {
         CommandLine command = spec.root().commandLine();
-        for (String word : words) {
-            CommandLine next = command.getSubcommands().get(word);
+        for (String name : names) {
+            CommandLine next = command.getSubcommands().get(name);
             if (next == null) {
                 throw CommandFailedException.usage(
-                        Printable.of(UsageErrors.unknownCommand(command.getCommandSpec(), word)));
+                        Printable.of(UsageErrors.unknownCommand(command.getCommandSpec(), name)));
             }
             command = next;
         }

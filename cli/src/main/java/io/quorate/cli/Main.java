@@ -60,7 +60,7 @@ public final class Main extends CommandGroup {
      * also have typed that character; only the kernel's copy of the command line shows which.
      */
     private static boolean areDecodable(String... arguments) {
-        if (Stream.of(arguments).noneMatch(word -> word.contains("\uFFFD"))) {
+        if (Stream.of(arguments).noneMatch(argument -> argument.contains("\uFFFD"))) {
             return true;
         }
         try {

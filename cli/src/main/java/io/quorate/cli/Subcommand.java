@@ -94,7 +94,7 @@ enum Subcommand {
         this.command = command;
     }
 
-    private String word() {
+    private String commandName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -106,7 +106,7 @@ enum Subcommand {
         return Arrays.stream(values())
                 .filter(command -> command != HELP
                         && arguments.length > 0
-                        && command.word().equals(arguments[0]))
+                        && command.commandName().equals(arguments[0]))
                 .findFirst()
                 .map(List::of)
                 .orElseGet(() -> List.of(values()));
@@ -120,6 +120,6 @@ enum Subcommand {
             case WORKER -> SettingFlags.addTo(line.getCommandSpec(), Role.WORKER);
             default -> {}
         }
-        root.addSubcommand(word(), line);
+        root.addSubcommand(commandName(), line);
     }
 }

@@ -52,18 +52,18 @@ final class UsageErrors {
                 + closest(name, visible).map(UsageErrors::didYouMean).orElse(hint + seeHelp(command));
     }
 
-    static String unknownCommand(CommandSpec parent, String word) {
+    static String unknownCommand(CommandSpec parent, String input) {
         String prefix = parent.qualifiedName() + " ";
-        String typed = (prefix + word).toLowerCase(Locale.ROOT).substring("quorate ".length());
+        String typed = (prefix + input).toLowerCase(Locale.ROOT).substring("quorate ".length());
         List<String> visible = parent.subcommands().keySet().stream()
                 .filter(name -> CommandHelp.ENTRIES.containsKey(prefix + name))
                 .toList();
-        return "Unknown command '" + prefix + word + "'."
+        return "Unknown command '" + prefix + input + "'."
                 + CommandHelp.ENTRIES.entrySet().stream()
                         .filter(entry -> entry.getValue().synonyms().contains(typed))
                         .map(entry -> entry.getKey())
                         .findFirst()
-                        .or(() -> closest(word, visible).map(name -> prefix + name))
+                        .or(() -> closest(input, visible).map(name -> prefix + name))
                         .map(UsageErrors::didYouMean)
                         .orElse(seeHelp(parent));
     }

@@ -53,13 +53,13 @@ public final class TrainingLoad {
             return text.getBytes(StandardCharsets.US_ASCII);
         }
 
-        private static String command(String... words) {
-            StringBuilder text = new StringBuilder("*" + words.length + "\r\n");
-            for (String word : words) {
+        private static String command(String... args) {
+            StringBuilder text = new StringBuilder("*" + args.length + "\r\n");
+            for (String arg : args) {
                 text.append('$')
-                        .append(word.length())
+                        .append(arg.length())
                         .append("\r\n")
-                        .append(word)
+                        .append(arg)
                         .append("\r\n");
             }
             return text.toString();

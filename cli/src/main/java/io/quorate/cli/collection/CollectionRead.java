@@ -23,7 +23,7 @@ public sealed interface CollectionRead {
     record Complete(Record record, ElementSpool elements) implements CollectionRead {}
 
     /** The key does not exist. */
-    record Gone() implements CollectionRead {}
+    record Missing() implements CollectionRead {}
 
     /** The collection has several pages, and changed between two of them at every attempt. */
     record Changing() implements CollectionRead {}
@@ -48,7 +48,7 @@ public sealed interface CollectionRead {
         for (Optional<String> cursor = Optional.empty(); ; ) {
             ElementsResult result = client.elements(key, cursor, Elements.MAX_LIMIT);
             if (!(result instanceof ElementsResult.Page page)) {
-                return result instanceof ElementsResult.NotServed(Refusal why) ? new Failed(why) : new Gone();
+                return result instanceof ElementsResult.NotServed(Refusal why) ? new Failed(why) : new Missing();
             }
             if (cursor.isPresent() && !page.revision().equals(revision)) {
                 return new Changing();

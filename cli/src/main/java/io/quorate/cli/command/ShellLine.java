@@ -12,15 +12,15 @@ public final class ShellLine {
     private ShellLine() {}
 
     /** Joins the words, quoting them where necessary. */
-    public static String of(Collection<String> words) {
-        return words.stream().map(ShellLine::quoted).collect(Collectors.joining(" "));
+    public static String of(Collection<String> args) {
+        return args.stream().map(ShellLine::quoted).collect(Collectors.joining(" "));
     }
 
-    public static String of(String... words) {
-        return of(List.of(words));
+    public static String of(String... args) {
+        return of(List.of(args));
     }
 
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    private static String quoted(String arg) {
+        return PLAIN.matcher(arg).matches() ? arg : "'" + arg.replace("'", "'\\''") + "'";
     }
 }

@@ -19,20 +19,20 @@ final class CollectionSchedule {
     /** The pause as a multiple of the copy's duration. */
     static final int PAUSE_FACTOR = 9;
 
-    private record Turn(Bytes key, long dueMillis) {}
+    private record ScheduledCopy(Bytes key, long dueMillis) {}
 
     /** The keys that wait or are being copied, with the time since which they differ. */
     private final Map<Bytes, Long> stale = new HashMap<>();
 
-    /** The keys that are in {@link #turns} or are being copied, with the time at which the copy began. */
-    private final Map<Bytes, Long> known = new HashMap<>();
+    /** The keys that are in {@link #queue} or are being copied, with the time at which the copy began. */
+    private final Map<Bytes, Long> scheduled = new HashMap<>();
 
-    private final Queue<Turn> turns = new PriorityQueue<>(Comparator.comparingLong(Turn::dueMillis));
+    private final Queue<ScheduledCopy> queue = new PriorityQueue<>(Comparator.comparingLong(ScheduledCopy::dueMillis));
 
     void add(Bytes key, long sinceMillis, long nowMillis) {
         stale.putIfAbsent(key, sinceMillis);
-        if (known.putIfAbsent(key, nowMillis) == null) {
-            turns.add(new Turn(key, nowMillis));
+        if (scheduled.putIfAbsent(key, nowMillis) == null) {
+            queue.add(new ScheduledCopy(key, nowMillis));
         }
     }
 
@@ -51,13 +51,13 @@ final class CollectionSchedule {
 
     /** Returns a key whose copy is due. */
     Optional<Bytes> start(long nowMillis) {
-        while (!turns.isEmpty() && turns.element().dueMillis() <= nowMillis) {
-            Bytes key = turns.remove().key();
+        while (!queue.isEmpty() && queue.element().dueMillis() <= nowMillis) {
+            Bytes key = queue.remove().key();
             if (stale.containsKey(key)) {
-                known.put(key, nowMillis);
+                scheduled.put(key, nowMillis);
                 return Optional.of(key);
             }
-            known.remove(key);
+            scheduled.remove(key);
         }
         return Optional.empty();
     }
@@ -68,9 +68,9 @@ final class CollectionSchedule {
      * @param isDone false if the key is still stale
      */
     long finish(Bytes key, boolean isDone, long nowMillis) {
-        long startMillis = known.getOrDefault(key, nowMillis);
+        long startMillis = scheduled.getOrDefault(key, nowMillis);
         long pauseMillis = Math.clamp((nowMillis - startMillis) * PAUSE_FACTOR, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-        turns.add(new Turn(key, nowMillis + pauseMillis));
+        queue.add(new ScheduledCopy(key, nowMillis + pauseMillis));
         if (isDone) {
             stale.remove(key);
         }

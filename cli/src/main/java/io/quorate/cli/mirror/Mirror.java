@@ -51,7 +51,7 @@ public final class Mirror {
      * The progress of a mirror.
      *
      * @param copied the writes and deletions replicated since it started
-     * @param trouble the error that currently blocks it; empty if there is none
+     * @param error the error that currently blocks it; empty if there is none
      */
     public record Status(long lagMillis, long copied, String trouble) {}
 
@@ -65,12 +65,12 @@ public final class Mirror {
 
     public Status status() {
         long lagMillis = backlog.lagMillis();
-        String trouble = unreadable.stream()
+        String error = unreadable.stream()
                 .findAny()
                 .filter(_ -> lastError.isEmpty())
                 .map(key -> "the collection " + Printable.of(key.toString()) + " changes faster than it can be read")
                 .orElse(lastError);
-        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : trouble);
+        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : error);
     }
 
     /** Starts the threads. The future completes with the cause if the mirror stops. */

@@ -75,8 +75,8 @@ final class BatchSource {
     }
 
     /** Skips to a saved position, and returns whether the checksum of the skipped records matches. */
-    boolean skipTo(Position place) throws IOException {
-        while (number < place.number()) {
+    boolean skipTo(Position saved) throws IOException {
+        while (number < saved.number()) {
             Optional<Entry> next = source.next();
             if (next.isEmpty() || next.get().result() instanceof ParseResult.Fatal) {
                 return false;
@@ -84,7 +84,7 @@ final class BatchSource {
             advance(next.get().result());
             discard(next.get().result());
         }
-        return position().equals(place);
+        return position().equals(saved);
     }
 
     private Position position() {

@@ -103,7 +103,7 @@ public final class Exporter {
                         keys++;
                     }
                 }
-                case CollectionRead.Gone _ -> {}
+                case CollectionRead.Missing _ -> {}
                 case CollectionRead.Failed(Refusal why)
                 when why.is(Problem.BAD_REQUEST) -> writeReplacement(client, key, target);
                 case CollectionRead.Changing _ -> omit(key);

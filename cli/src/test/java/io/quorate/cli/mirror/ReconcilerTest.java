@@ -105,7 +105,7 @@ class ReconcilerTest {
         @Override
         public CollectionRead readCollection(Bytes key) {
             return at(key).<CollectionRead>map(record -> new CollectionRead.Complete(record, new ElementSpool()))
-                    .orElse(new CollectionRead.Gone());
+                    .orElse(new CollectionRead.Missing());
         }
 
         @Override

@@ -63,8 +63,8 @@ final class CommandDispatcher {
         this.client = client;
         this.pipeline = pipeline;
         this.meter = meter;
-        this.calls = new KeyCalls(cluster, client, pipeline.lanes());
-        this.transactions = new Transactions(client, calls, pipeline.lanes());
+        this.calls = new KeyCalls(cluster, client, pipeline.queues());
+        this.transactions = new Transactions(client, calls, pipeline.queues());
     }
 
     /** Whether the connection should close once the pending replies are sent. */
@@ -72,8 +72,8 @@ final class CommandDispatcher {
         return ended;
     }
 
-    void dispatch(List<Bytes> words, int bytes) {
-        Arguments arguments = new Arguments(words);
+    void dispatch(List<Bytes> args, int bytes) {
+        Arguments arguments = new Arguments(args);
         String name = arguments.word(0);
         if (HTTP_PREFIXES.contains(name)) {
             ended = true;
@@ -81,7 +81,7 @@ final class CommandDispatcher {
         }
         client.registry().countCommand();
         Optional<CommandSpec<Preparation>> spec = CommandTable.find(name);
-        client.sent(spec.map(CommandSpec::name).orElse("NULL"));
+        client.recordCommand(spec.map(CommandSpec::name).orElse("NULL"));
         CommandFamily family = spec.map(CommandSpec::family).orElse(CommandFamily.OTHER);
         try {
             if (!ALLOWED_BEFORE_AUTH.contains(name) && !client.permissions().allowsAnything()) {
@@ -138,7 +138,7 @@ final class CommandDispatcher {
                 throw refused;
             }
             // As in Redis, invalid arguments are reported when the transaction executes.
-            prepared = Prepared.known(refused.reply());
+            prepared = Prepared.ofReply(refused.reply());
         }
         if (transaction.isPresent()
                 && !(prepared instanceof Prepared.Control || prepared instanceof Prepared.Deferred)) {
@@ -192,7 +192,7 @@ final class CommandDispatcher {
                 bytes,
                 callback -> client.blocking()
                         .start(
-                                done -> pipeline.lanes().block(call, done),
+                                done -> pipeline.queues().block(call, done),
                                 (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback)
                                         .accept(reply)));
     }

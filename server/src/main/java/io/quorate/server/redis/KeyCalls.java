@@ -18,7 +18,7 @@ import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
-import io.quorate.server.redis.execution.Lanes;
+import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,12 +53,12 @@ final class KeyCalls {
 
     private final Cluster cluster;
     private final ClientState client;
-    private final Lanes lanes;
+    private final PartitionQueues queues;
 
-    KeyCalls(Cluster cluster, ClientState client, Lanes lanes) {
+    KeyCalls(Cluster cluster, ClientState client, PartitionQueues queues) {
         this.cluster = cluster;
         this.client = client;
-        this.lanes = lanes;
+        this.queues = queues;
     }
 
     /** Validates a command, and returns the work that sends it. */
@@ -72,7 +72,7 @@ final class KeyCalls {
             }
         }
         Call call = call(command);
-        return callback -> lanes.add(call, callback);
+        return callback -> queues.add(call, callback);
     }
 
     /** Returns the call for a command whose keys must be in one partition. */
@@ -131,7 +131,7 @@ final class KeyCalls {
                     : channel;
         }
         if (found < 0 && channel != null) {
-            return lanes.publishingPartition().orElse(partitioning.of(channel));
+            return queues.publishingPartition().orElse(partitioning.of(channel));
         }
         return Math.max(0, found);
     }
@@ -171,26 +171,26 @@ final class KeyCalls {
 
     /** Sends each part as a command of its own. The parts are not atomic together. */
     private void scatter(CommandSpec<?> spec, Arguments arguments, List<Part> parts, Consumer<Reply> callback) {
-        Gathering gathering = new Gathering((arguments.count() - 1) / spec.step(), parts.size(), callback);
+        ReplyAggregator aggregator = new ReplyAggregator((arguments.count() - 1) / spec.step(), parts.size(), callback);
         Call.Kind kind = spec.mayWrite() ? Call.Kind.WRITE : Call.Kind.READ;
         for (Part part : parts) {
-            List<Bytes> words = new ArrayList<>(List.of(arguments.at(0)));
+            List<Bytes> args = new ArrayList<>(List.of(arguments.at(0)));
             part.indexes.forEach(index ->
-                    words.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
-            Unit unit = Unit.of(new Arguments(words));
+                    args.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
+            Unit unit = Unit.of(new Arguments(args));
             Call call = new Call(
                     part.partition,
                     client.database(),
                     client.caller(),
                     kind,
                     List.of(),
-                    () -> gathering.hasFailed() ? Unit.EMPTY : unit);
-            lanes.add(call, reply -> gathering.add(part.indexes, reply));
+                    () -> aggregator.hasFailed() ? Unit.EMPTY : unit);
+            queues.add(call, reply -> aggregator.add(part.indexes, reply));
         }
     }
 
     /** Combines the replies of the parts: values by position, and counts by their sum. The first error wins. */
-    private static final class Gathering {
+    private static final class ReplyAggregator {
 
         private final Reply[] values;
         private final Consumer<Reply> callback;
@@ -199,7 +199,7 @@ final class KeyCalls {
         private long bytes;
         private Reply.@Nullable Failure failure;
 
-        Gathering(int keys, int parts, Consumer<Reply> callback) {
+        ReplyAggregator(int keys, int parts, Consumer<Reply> callback) {
             this.values = new Reply[keys];
             this.remaining = parts;
             this.callback = callback;

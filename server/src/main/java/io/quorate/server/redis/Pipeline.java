@@ -3,7 +3,7 @@ package io.quorate.server.redis;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
-import io.quorate.server.redis.execution.Lanes;
+import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import java.util.ArrayDeque;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pending commands of one connection. Replies are sent in request order. Commands on keys run in their partition's
- * {@linkplain Lanes lane}, and an exclusive command runs alone. Confined to the event loop.
+ * {@linkplain PartitionQueues lane}, and an exclusive command runs alone. Confined to the event loop.
  */
 final class Pipeline {
 
@@ -26,13 +26,13 @@ final class Pipeline {
     /** @param version the RESP version in effect when the command was sent */
     record Completed(Reply reply, int version) {}
 
-    private static final class Slot {
+    private static final class PendingCommand {
         private final int version;
         private final int bytes;
         private @Nullable Reply reply;
         private long replyBytes;
 
-        Slot(int version, int bytes) {
+        PendingCommand(int version, int bytes) {
             this.version = version;
             this.bytes = bytes;
         }
@@ -41,9 +41,9 @@ final class Pipeline {
     private final RedisLimits limits;
     private final BooleanSupplier canStart;
     private final Consumer<Completed> out;
-    private final Lanes lanes;
-    private final Deque<Slot> slots = new ArrayDeque<>();
-    private @Nullable Slot exclusive;
+    private final PartitionQueues queues;
+    private final Deque<PendingCommand> pending = new ArrayDeque<>();
+    private @Nullable PendingCommand exclusive;
 
     /** The exclusive command, until it is started. */
     private @Nullable Work exclusiveWork;
@@ -68,28 +68,28 @@ final class Pipeline {
         this.limits = limits;
         this.canStart = canStart;
         this.out = out;
-        this.lanes = new Lanes(cluster, ackTracker, limits.runningCommands(), this::advance);
+        this.queues = new PartitionQueues(cluster, ackTracker, limits.runningCommands(), this::advance);
     }
 
     /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands travel together. */
-    Lanes lanes() {
-        return lanes;
+    PartitionQueues queues() {
+        return queues;
     }
 
     boolean hasCapacity() {
         return exclusive == null
-                && slots.size() < limits.waitingCommands()
+                && pending.size() < limits.waitingCommands()
                 && waitingBytes < limits.waitingBytes()
                 && canStart.getAsBoolean();
     }
 
     /** The number of commands whose replies have not been emitted. */
     int size() {
-        return slots.size();
+        return pending.size();
     }
 
     boolean isEmpty() {
-        return slots.isEmpty();
+        return pending.isEmpty();
     }
 
     /** Adds a command whose reply is already known. */
@@ -100,16 +100,16 @@ final class Pipeline {
 
     /** Adds a command, and returns the callback for its reply. */
     Consumer<Reply> add(int version, int bytes) {
-        Slot slot = new Slot(version, bytes);
-        slots.addLast(slot);
+        PendingCommand command = new PendingCommand(version, bytes);
+        pending.addLast(command);
         waitingBytes += bytes;
-        return reply -> done(slot, reply);
+        return reply -> done(command, reply);
     }
 
     /** Adds a command that runs after all earlier commands and before all later ones. */
     void addExclusive(int version, int bytes, Work work) {
         var _ = add(version, bytes);
-        exclusive = slots.getLast();
+        exclusive = pending.getLast();
         exclusiveWork = work;
         advance();
     }
@@ -123,15 +123,15 @@ final class Pipeline {
         try {
             do {
                 emit();
-            } while (canStart.getAsBoolean() && (startExclusive() || lanes.sendNext(heldBytes >= limits.replyBytes())));
+            } while (canStart.getAsBoolean() && (startExclusive() || queues.sendNext(heldBytes >= limits.replyBytes())));
         } finally {
             isAdvancing = false;
         }
     }
 
     private void emit() {
-        for (Slot first = slots.peekFirst(); first != null && first.reply != null; first = slots.peekFirst()) {
-            slots.removeFirst();
+        for (PendingCommand first = pending.peekFirst(); first != null && first.reply != null; first = pending.peekFirst()) {
+            pending.removeFirst();
             heldBytes -= first.replyBytes;
             waitingBytes -= first.bytes;
             if (first == exclusive) {
@@ -144,22 +144,22 @@ final class Pipeline {
     }
 
     private boolean startExclusive() {
-        Slot slot = exclusive;
+        PendingCommand command = exclusive;
         Work work = exclusiveWork;
-        if (slot == null || work == null || slots.peekFirst() != slot) {
+        if (command == null || work == null || pending.peekFirst() != command) {
             return false;
         }
         exclusiveWork = null;
         work.start(reply -> {
-            done(slot, reply);
+            done(command, reply);
             advance();
         });
         return true;
     }
 
-    private void done(Slot slot, Reply reply) {
-        slot.reply = reply;
-        slot.replyBytes = Reply.size(reply);
-        heldBytes += slot.replyBytes;
+    private void done(PendingCommand command, Reply reply) {
+        command.reply = reply;
+        command.replyBytes = Reply.size(reply);
+        heldBytes += command.replyBytes;
     }
 }

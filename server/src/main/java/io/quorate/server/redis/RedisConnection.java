@@ -45,7 +45,7 @@ final class RedisConnection {
             Cluster.Timer timer,
             ClientRegistry clients,
             ScanPositions positions,
-            ReceivedBytes received,
+            InputBufferUsage inputBuffers,
             CommandPermits permits,
             CommandMeter meter) {}
 
@@ -66,7 +66,7 @@ final class RedisConnection {
     private boolean isProcessing;
     private int permitsHeld;
     private boolean waitsForPermit;
-    private int counted;
+    private int accountedBytes;
     private long stalledSinceNanos = System.nanoTime();
 
     RedisConnection(Shared shared, NetSocket socket, Runnable whenClosed) {
@@ -154,12 +154,12 @@ final class RedisConnection {
             shared.settings()
                     .user()
                     .apply(socket.channelHandlerContext().pipeline())
-                    .ifPresent(client::certified);
+                    .ifPresent(client::authenticateByCertificate);
         }
         decoder.limit(client.permissions().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
         return switch (decoder.next()) {
-            case Decoded.Complete(List<Bytes> words, int bytes) -> {
-                dispatcher.dispatch(words, bytes);
+            case Decoded.Complete(List<Bytes> args, int bytes) -> {
+                dispatcher.dispatch(args, bytes);
                 updatePermits();
                 closesWhenWritten = dispatcher.isEnded();
                 yield true;
@@ -192,12 +192,12 @@ final class RedisConnection {
 
     private void accountInput() {
         int now = open ? decoder.bufferedBytes() : 0;
-        if (now == 0 || now != counted) {
+        if (now == 0 || now != accountedBytes) {
             stalledSinceNanos = System.nanoTime();
         }
-        shared.received().adjust(now - counted);
-        counted = now;
-        if (open && !closesWhenWritten && now > 0 && shared.received().exceedsLimit()) {
+        shared.inputBuffers().adjust(now - accountedBytes);
+        accountedBytes = now;
+        if (open && !closesWhenWritten && now > 0 && shared.inputBuffers().exceedsLimit()) {
             end("TRYAGAIN this worker receives more at once than it admits");
         }
     }
@@ -329,8 +329,8 @@ final class RedisConnection {
     private void closed() {
         if (open) {
             open = false;
-            shared.received().adjust(-counted);
-            counted = 0;
+            shared.inputBuffers().adjust(-accountedBytes);
+            accountedBytes = 0;
             updatePermits();
             shared.clients().remove(client);
             client.blocking().disconnected();

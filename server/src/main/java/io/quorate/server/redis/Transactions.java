@@ -13,7 +13,7 @@ import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.Preparation;
 import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.execution.Call;
-import io.quorate.server.redis.execution.Lanes;
+import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,12 +24,12 @@ import java.util.Optional;
 final class Transactions {
     private final ClientState client;
     private final KeyCalls calls;
-    private final Lanes lanes;
+    private final PartitionQueues queues;
 
-    Transactions(ClientState client, KeyCalls calls, Lanes lanes) {
+    Transactions(ClientState client, KeyCalls calls, PartitionQueues queues) {
         this.client = client;
         this.calls = calls;
-        this.lanes = lanes;
+        this.queues = queues;
     }
 
     Reply begin() {
@@ -52,7 +52,7 @@ final class Transactions {
     Reply unwatch() {
         Optional<ClientState.Transaction> transaction = client.transaction();
         if (transaction.isPresent()) {
-            return transaction.get().add(Prepared.known(Reply.OK), 0) ? Reply.QUEUED : full(transaction.get());
+            return transaction.get().add(Prepared.ofReply(Reply.OK), 0) ? Reply.QUEUED : full(transaction.get());
         }
         client.end();
         return Reply.OK;
@@ -88,7 +88,7 @@ final class Transactions {
             throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys");
         }
         Call call = calls.call(partition, List.of(command), () -> unit);
-        return callback -> lanes.add(call, reply -> {
+        return callback -> queues.add(call, reply -> {
             if (!(reply instanceof Reply.Array(List<Reply> numbers))) {
                 watched.fail();
                 callback.accept(reply);
@@ -135,7 +135,7 @@ final class Transactions {
                 calls.partition(keyed, watched.partition()),
                 keyed,
                 () -> watched.hasFailed() ? Unit.EMPTY : new Unit(arguments, true, watched.revisions()));
-        return callback -> lanes.add(call, reply -> {
+        return callback -> queues.add(call, reply -> {
             if (watched.hasFailed()) {
                 callback.accept(Errors.failure(Errors.ABORTED));
             } else {

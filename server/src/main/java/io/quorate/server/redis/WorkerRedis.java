@@ -84,7 +84,7 @@ public final class WorkerRedis {
                 (millis, step) -> vertx.setTimer(millis, _ -> step.run()),
                 new ClientRegistry(),
                 new ScanPositions(System::nanoTime, positions),
-                new ReceivedBytes(limits.receivingBytes()),
+                new InputBufferUsage(limits.receivingBytes()),
                 new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run())),
                 meter);
         ClientCommands.serve(settings.shared().peers(), shared.clients());
@@ -114,24 +114,24 @@ public final class WorkerRedis {
 
     private String cannotListen(Throwable cause) {
         String where = settings.host() + ":" + settings.port();
-        String taken = String.valueOf(cause.getMessage()).contains("in use")
+        String reason = String.valueOf(cause.getMessage()).contains("in use")
                 ? "the port is already in use"
                 : String.valueOf(cause.getMessage());
-        return "Cannot listen on " + where + " for Redis clients: " + taken
+        return "Cannot listen on " + where + " for Redis clients: " + reason
                 + ". Choose another port with REDIS_PORT, or disable the Redis protocol with REDIS_PORT=off.";
     }
 
     private void connected(NetSocket socket) {
-        settings.opened()
+        settings.connectionHook()
                 .accept(((NetSocketInternal) socket).channelHandlerContext().pipeline());
         if (closing) {
             socket.close();
         } else if (connections.size() >= shared.limits().connections()) {
             RedisConnection.reject(socket, "ERR max number of clients reached");
         } else {
-            RedisConnection[] made = new RedisConnection[1];
-            made[0] = new RedisConnection(shared, socket, () -> removed(made[0]));
-            connections.add(made[0]);
+            RedisConnection[] created = new RedisConnection[1];
+            created[0] = new RedisConnection(shared, socket, () -> removed(created[0]));
+            connections.add(created[0]);
             open = connections.size();
         }
     }

@@ -212,7 +212,7 @@ class HeartbeatHttpTest {
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:" + other), 10_000);
         for (int i = 0; i < 3; i++) {
             assertThat(send(client))
-                    .isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, ACCEPTED));
+                    .isEqualTo(new HeartbeatClient.Reply.Responded("http://127.0.0.1:" + port, ACCEPTED));
         }
         assertThat(standby.heartbeats).hasSize(1);
         assertThat(controller.heartbeats).hasSize(3);
@@ -227,7 +227,7 @@ class HeartbeatHttpTest {
                 Dialer.PLAINTEXT,
                 List.of("http://127.0.0.1:1", "nonsense", "http://127.0.0.1:" + port),
                 10_000);
-        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, ACCEPTED));
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Responded("http://127.0.0.1:" + port, ACCEPTED));
         HttpFixture.await(client.close());
     }
 
@@ -237,9 +237,9 @@ class HeartbeatHttpTest {
         HeartbeatClient client =
                 new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 10_000);
         client.updateControllers(List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"));
-        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, ACCEPTED));
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Responded("http://127.0.0.1:" + port, ACCEPTED));
         client.updateControllers(List.of("http://127.0.0.1:2"));
-        assertThat(((HeartbeatClient.Reply.Unanswered) send(client)).detail())
+        assertThat(((HeartbeatClient.Reply.NoResponse) send(client)).detail())
                 .contains("http://127.0.0.1:2: ", "http://127.0.0.1:1: ");
         HttpFixture.await(client.close());
     }
@@ -248,15 +248,15 @@ class HeartbeatHttpTest {
     void theClientReportsEachControllersFailure() {
         HeartbeatClient gone = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
-        assertThat(((HeartbeatClient.Reply.Unanswered) send(gone)).detail())
+        assertThat(((HeartbeatClient.Reply.NoResponse) send(gone)).detail())
                 .contains("http://127.0.0.1:1: ", "http://127.0.0.1:2: ");
         HeartbeatClient late = new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 0);
-        assertThat(((HeartbeatClient.Reply.Unanswered) send(late)).detail()).startsWith("http://127.0.0.1:1: ");
+        assertThat(((HeartbeatClient.Reply.NoResponse) send(late)).detail()).startsWith("http://127.0.0.1:1: ");
         HttpFixture.await(late.close());
         controller.response = new HeartbeatResponse.NotActive(Optional.empty());
         HeartbeatClient leaderless = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"), 5_000);
-        assertThat(((HeartbeatClient.Reply.Answered) send(leaderless)).response())
+        assertThat(((HeartbeatClient.Reply.Responded) send(leaderless)).response())
                 .isEqualTo(controller.response);
         HttpFixture.await(gone.close());
         HttpFixture.await(leaderless.close());
@@ -273,7 +273,7 @@ class HeartbeatHttpTest {
         });
         assertThat(reply.orTimeout(20, TimeUnit.SECONDS).join())
                 .isInstanceOfSatisfying(
-                        HeartbeatClient.Reply.Unanswered.class,
+                        HeartbeatClient.Reply.NoResponse.class,
                         unanswered -> assertThat(unanswered.detail()).contains("this node is shutting down"));
     }
 
@@ -288,7 +288,7 @@ class HeartbeatHttpTest {
             second.complete(client.send(ClusterSamples.heartbeat("w1"), ignored -> {}));
         });
         assertThat(second.orTimeout(20, TimeUnit.SECONDS).join()).isFalse();
-        assertThat(reply.orTimeout(20, TimeUnit.SECONDS).join()).isInstanceOf(HeartbeatClient.Reply.Answered.class);
+        assertThat(reply.orTimeout(20, TimeUnit.SECONDS).join()).isInstanceOf(HeartbeatClient.Reply.Responded.class);
         assertThat(controller.heartbeats).hasSize(1);
         HttpFixture.await(client.close());
     }

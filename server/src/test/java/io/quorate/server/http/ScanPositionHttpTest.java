@@ -41,7 +41,7 @@ class ScanPositionHttpTest {
         String address = "http://127.0.0.1:" + port;
         assertThat(ask(address, 7)).isEqualTo(new ScanPositionClient.Result.Known(Optional.of(Bytes.utf8("0000key"))));
         assertThat(ask(address, 8)).isEqualTo(new ScanPositionClient.Result.Known(Optional.empty()));
-        assertThat(ask("http://127.0.0.1:1", 7)).isEqualTo(new ScanPositionClient.Result.NotReached());
+        assertThat(ask("http://127.0.0.1:1", 7)).isEqualTo(new ScanPositionClient.Result.Unreachable());
     }
 
     @Test

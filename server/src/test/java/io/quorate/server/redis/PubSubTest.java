@@ -104,7 +104,7 @@ class PubSubTest {
         assertThat(call(asker, "PUBSUB NUMPAT")).isEqualTo(":2");
         assertThat(call(asker, "PUBSUB SHARDCHANNELS")).isEqualTo("*1 s");
         assertThat(call(asker, "PUBSUB SHARDNUMSUB s a")).isEqualTo("*4 s :1 a :0");
-        assertThat(reached(w1, "a")).isEqualTo(4);
+        assertThat(countReceivers(w1, "a")).isEqualTo(4);
     }
 
     @Test
@@ -122,18 +122,18 @@ class PubSubTest {
         call(one, "SUBSCRIBE a");
         peers.kill("w2");
         SharedState restarted = peers.add("w2", FakeConnection.SCRIPTS);
-        assertThat(reached(restarted, "a")).isEqualTo(1);
+        assertThat(countReceivers(restarted, "a")).isEqualTo(1);
 
         peers.dropsQueries = true;
         call(one, "SUBSCRIBE b");
         peers.dropsQueries = false;
         peers.run(PeerQueries.TIMEOUT_MILLIS);
-        assertThat(reached(restarted, "b")).isEqualTo(1);
+        assertThat(countReceivers(restarted, "b")).isEqualTo(1);
 
         peers.kill("w1");
-        assertThat(reached(restarted, "a")).isZero();
+        assertThat(countReceivers(restarted, "a")).isZero();
         peers.add("w1", FakeConnection.SCRIPTS);
-        assertThat(reached(restarted, "a")).isZero();
+        assertThat(countReceivers(restarted, "a")).isZero();
     }
 
     @Test
@@ -304,9 +304,9 @@ class PubSubTest {
         return new FakeConnection(cluster, FakeConnection.settings(7_001, false, false, access, worker), registry);
     }
 
-    private long reached(SharedState worker, String channel) {
+    private long countReceivers(SharedState worker, String channel) {
         peers.run(0);
-        return worker.subscriptions().counts().reached(Bytes.utf8(channel), false);
+        return worker.subscriptions().counts().countReceivers(Bytes.utf8(channel), false);
     }
 
     private String call(FakeConnection connection, String line) {

@@ -81,8 +81,8 @@ class RedisAuditTest {
                 new ScanPositions(System::nanoTime, (_, _, _) -> {}),
                 new FakeConnection(new FakeKeyspace()));
 
-        client.certified("ann");
-        client.certified("ann");
+        client.authenticateByCertificate("ann");
+        client.authenticateByCertificate("ann");
 
         assertThat(noted).containsExactly("sign-in ann certificate");
     }

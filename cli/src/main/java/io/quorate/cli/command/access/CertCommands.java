@@ -38,7 +38,7 @@ public final class CertCommands extends CommandGroup {
             })
     static final class Authority implements Callable<Integer> {
         private static final int YEARS = 10;
-        private static final Duration LIFETIME = Duration.ofDays(365L * YEARS);
+        private static final Duration VALIDITY = Duration.ofDays(365L * YEARS);
 
         @Mixin
         private Output output = new Output();
@@ -50,7 +50,7 @@ public final class CertCommands extends CommandGroup {
         public Integer call() throws InvalidCertificateException, GeneralSecurityException {
             PemDirectory files = new PemDirectory(directory);
             files.requireNoCa();
-            CertificateAuthority issuer = CertificateAuthority.create("Quorate", LIFETIME);
+            CertificateAuthority issuer = CertificateAuthority.create("Quorate", VALIDITY);
             files.write(issuer);
             output.print(
                     "Created a CA in " + directory + ". It expires in " + YEARS + " years.",

@@ -15,7 +15,7 @@ final class RepairProgress {
 
     private final AdminClient admin;
     private final Output out;
-    private int worst;
+    private int peak;
     private int last = -1;
 
     RepairProgress(AdminClient admin, Output out) {
@@ -53,12 +53,12 @@ final class RepairProgress {
             return;
         }
         last = remaining;
-        worst = Math.max(worst, remaining);
-        int done = worst - remaining;
+        peak = Math.max(peak, remaining);
+        int done = peak - remaining;
         if (out.isJson()) {
-            out.print("", Map.of("event", "healing", "restored", done, "of", worst));
+            out.print("", Map.of("event", "healing", "restored", done, "of", peak));
         } else {
-            String line = "   " + bar(done, worst) + " " + done + " of " + worst + " partitions restored";
+            String line = "   " + bar(done, peak) + " " + done + " of " + peak + " partitions restored";
             out.progress(line, Terminal.isStdout());
         }
     }

@@ -39,9 +39,9 @@ public final class BackupCommands extends CommandGroup {
         return SettingType.Time.millis(checked(flag, text, TIME));
     }
 
-    private static String checked(String flag, String text, SettingType form) throws CommandFailedException {
-        if (!form.accepts(text)) {
-            throw CommandFailedException.usage(flag + " is '" + text + "', but must be " + form.expected() + ".");
+    private static String checked(String flag, String text, SettingType type) throws CommandFailedException {
+        if (!type.accepts(text)) {
+            throw CommandFailedException.usage(flag + " is '" + text + "', but must be " + type.expected() + ".");
         }
         return text;
     }

@@ -36,7 +36,7 @@ final class Timestamps {
                     WEEKDAY + MONTH + " " + DAY + " " + TIME + ZONE + " " + YEAR,
                     WEEKDAY + DAY + " " + MONTH + " " + TIME + ZONE + " " + YEAR,
                     WEEKDAY + MONTH + " " + DAY + " " + TIME + " " + YEAR + ZONE)
-            .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE))
+            .map(format -> Pattern.compile(format, Pattern.CASE_INSENSITIVE))
             .toList();
 
     private static final Pattern UNIX_SECONDS = Pattern.compile("@(\\d{1,11}(?:\\.\\d{1,9})?)");
@@ -67,7 +67,7 @@ final class Timestamps {
         }
         try {
             Matcher groups = FORMATS.stream()
-                    .map(form -> form.matcher(spaced))
+                    .map(format -> format.matcher(spaced))
                     .filter(Matcher::matches)
                     .findFirst()
                     .orElseThrow(() -> new DateTimeException("it is not a date and time in a known format"));

@@ -88,12 +88,12 @@ final class WriteFlags {
 
     /** Parses a TTL such as {@code 30s}. */
     static Lifetime parseTtl(String text) throws RequestFailedException {
-        Optional<Lifetime> lifetime = LifetimeText.parse(text);
-        if (lifetime.isEmpty()) {
+        Optional<Lifetime> ttl = LifetimeText.parse(text);
+        if (ttl.isEmpty()) {
             throw RequestFailedException.badRequest(
                     "A TTL must be an integer with the unit ms, s, m, h or d, from 1ms to 36525d, or" + " none, not '"
                             + text + "'. A number without a unit is in seconds.");
         }
-        return lifetime.get();
+        return ttl.get();
     }
 }

@@ -93,7 +93,7 @@ public final class Simulate implements Callable<Integer> {
             names = "--plant",
             paramLabel = "NAME",
             description = "Injects the named bug into the protocol, to test the checks.")
-    private @Nullable String plant;
+    private @Nullable String bugName;
 
     @Option(
             names = "--plants",
@@ -101,7 +101,7 @@ public final class Simulate implements Callable<Integer> {
             fallbackValue = "list",
             paramLabel = "all",
             description = "Lists the bugs that can be injected; with 'all', finds the first seed that detects each.")
-    private @Nullable String plants;
+    private @Nullable String bugsAction;
 
     /** A lab link for each failure, printed last. */
     private final List<String> links = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class Simulate implements Callable<Integer> {
         if (minutes <= 0 || minutes > MAX_MINUTES) {
             throw usageError("--minutes must be greater than 0 and at most " + MAX_MINUTES + ".");
         }
-        String action = plants;
+        String action = bugsAction;
         if (action != null) {
             return switch (action) {
                 case "list" -> listInjectedBugs();
@@ -169,7 +169,7 @@ public final class Simulate implements Callable<Integer> {
     }
 
     private Optional<InjectedBug> injectedBug() {
-        return Optional.ofNullable(plant)
+        return Optional.ofNullable(bugName)
                 .map(name -> InjectedBug.named(name)
                         .orElseThrow(() -> usageError("Unknown bug '" + name + "'. Valid names: "
                                 + Arrays.stream(InjectedBug.values())

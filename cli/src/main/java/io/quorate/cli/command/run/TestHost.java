@@ -55,16 +55,16 @@ public final class TestHost implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void execute(Vertx vertx, List<String> words) throws InvalidSettingsException, StartupException {
+    private void execute(Vertx vertx, List<String> args) throws InvalidSettingsException, StartupException {
         NodeListener listener = (_, line) -> System.err.println(line);
-        switch (words.getFirst()) {
+        switch (args.getFirst()) {
             case "worker" ->
-                start(new EmbeddedWorker(vertx, options(Role.WORKER, words).worker(), listener));
+                start(new EmbeddedWorker(vertx, options(Role.WORKER, args).worker(), listener));
             case "controller" ->
                 start(new EmbeddedController(
-                        vertx, options(Role.CONTROLLER, words).controller(), listener));
-            case "ahead" -> InjectedFaults.advanceClocks(Long.parseLong(words.get(1)));
-            case "cut" -> InjectedFaults.cut(Boolean.parseBoolean(words.get(1)));
+                        vertx, options(Role.CONTROLLER, args).controller(), listener));
+            case "ahead" -> InjectedFaults.advanceClocks(Long.parseLong(args.get(1)));
+            case "cut" -> InjectedFaults.cut(Boolean.parseBoolean(args.get(1)));
             case "end" -> stop();
             default ->
                 throw new InvalidSettingsException("quorate-test and the Quorate runtime have different versions.");
@@ -86,12 +86,12 @@ public final class TestHost implements Callable<Integer> {
         InjectedFaults.cut(false);
     }
 
-    private static NodeOptions options(Role role, List<String> words) throws InvalidSettingsException {
+    private static NodeOptions options(Role role, List<String> args) throws InvalidSettingsException {
         Map<String, String> variables = new HashMap<>();
-        for (String word : words.subList(1, words.size())) {
-            String[] pair = word.split("=", 2);
+        for (String arg : args.subList(1, args.size())) {
+            String[] pair = arg.split("=", 2);
             if (pair.length < 2 || Setting.forVariable(pair[0]).isEmpty()) {
-                throw new InvalidSettingsException("'" + word + "' is not a setting such as REPLICAS=3.");
+                throw new InvalidSettingsException("'" + arg + "' is not a setting such as REPLICAS=3.");
             }
             variables.put(pair[0], pair[1]);
         }

@@ -55,7 +55,7 @@ public final class StreamProxy {
                         .setKeepAlive(false)
                         .setHttp2ClearTextUpgrade(false))
                 .with(new PoolOptions().setHttp1MaxSize(MAX_STREAMS).setMaxWaitQueueSize(MAX_STREAMS))
-                .withConnectHandler(NodeHttpClient::opened)
+                .withConnectHandler(NodeHttpClient::onConnect)
                 .build();
     }
 

@@ -14,7 +14,7 @@ import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.exchange.UriCoding;
 import io.quorate.server.http.kv.CollectionHandler;
 import io.quorate.server.http.kv.CollectionReads;
-import io.quorate.server.http.kv.KvCollection;
+import io.quorate.server.http.kv.KvPrefixHandler;
 import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.Representations;
 import io.quorate.server.http.kv.WriteParameters;
@@ -52,7 +52,7 @@ final class UiKvHandler {
 
     /** Lists the keys of the whole cluster through a worker. */
     void list(Exchange exchange) {
-        RequestKeys.prefix(exchange.query(KvCollection.LIST_PARAMETERS));
+        RequestKeys.prefix(exchange.query(KvPrefixHandler.LIST_PARAMETERS));
         List<WorkerView> up = candidates(service, Optional.empty());
         send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, up);
     }

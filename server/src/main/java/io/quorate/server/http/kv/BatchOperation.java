@@ -55,12 +55,12 @@ sealed interface BatchOperation {
             case "expire" ->
                 new Write(new Command.Retime(
                         key,
-                        lifetime(object).orElseThrow(() -> ProblemException.badRequest("expire requires a ttl.")),
+                        ttl(object).orElseThrow(() -> ProblemException.badRequest("expire requires a ttl.")),
                         condition));
             default -> {
-                Lifetime lifetime = lifetime(object).orElse(Lifetime.FOREVER);
+                Lifetime ttl = ttl(object).orElse(Lifetime.FOREVER);
                 Value value = ValueMembers.value(object, maxValueBytes);
-                yield new Write(new Command.Put(key, value, condition, lifetime));
+                yield new Write(new Command.Put(key, value, condition, ttl));
             }
         };
     }
@@ -94,7 +94,7 @@ sealed interface BatchOperation {
         return match.isMissingNode() ? EntityTags.excluded(header) : EntityTags.required(header);
     }
 
-    private static Optional<Lifetime> lifetime(JsonNode object) {
+    private static Optional<Lifetime> ttl(JsonNode object) {
         JsonNode ttl = object.path("ttl");
         JsonNode until = object.path("expiresMillis");
         if (!until.isMissingNode()) {
@@ -107,7 +107,7 @@ sealed interface BatchOperation {
         }
         return ttl.isMissingNode()
                 ? Optional.empty()
-                : Optional.of(WriteParameters.lifetime(ttl.isString() ? ttl.stringValue() : ttl.toString()));
+                : Optional.of(WriteParameters.ttl(ttl.isString() ? ttl.stringValue() : ttl.toString()));
     }
 
     private static long amount(JsonNode object) {

@@ -11,18 +11,18 @@ import io.quorate.server.http.exchange.Routes;
 public final class CollectionHandler {
     public static final String PREFIX = "/collections/";
 
-    private final CollectionRuns runs;
+    private final CollectionExecutor executor;
     private final CollectionWrites writes;
 
     public CollectionHandler(WorkerService service, HttpSettings settings) {
-        this.runs = new CollectionRuns(service, settings);
-        this.writes = new CollectionWrites(runs, settings);
+        this.executor = new CollectionExecutor(service, settings);
+        this.writes = new CollectionWrites(executor, settings);
     }
 
     public void handle(Exchange exchange) {
         exchange.route("/collections");
         switch (exchange.method()) {
-            case "GET", "HEAD" -> CollectionReads.handle(exchange, key(exchange), runs);
+            case "GET", "HEAD" -> CollectionReads.handle(exchange, key(exchange), executor);
             case "PUT" -> writes.handle(exchange, key(exchange));
             default -> Routes.methodNotAllowed(exchange, "GET, HEAD, PUT");
         }

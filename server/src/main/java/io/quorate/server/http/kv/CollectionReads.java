@@ -21,14 +21,14 @@ public final class CollectionReads {
 
     private CollectionReads() {}
 
-    static void handle(Exchange exchange, Bytes key, CollectionRuns runs) {
+    static void handle(Exchange exchange, Bytes key, CollectionExecutor executor) {
         Query query = exchange.query(PARAMETERS);
         String cursor = query.text("cursor").orElse("0");
         if (!cursor.matches("\\d{1,18}")) {
             throw ProblemException.badRequest("Invalid cursor. Read the collection again without a cursor.");
         }
         int limit = query.number("limit", 1, Elements.MAX_LIMIT, DEFAULT_LIMIT);
-        runs.run(exchange, key, false, List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)), replies -> {
+        executor.run(exchange, key, false, List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)), replies -> {
             if (replies.getFirst() instanceof Reply.Null) {
                 throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
             }

@@ -42,11 +42,11 @@ final class CollectionWrites {
             + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    private final CollectionRuns runs;
+    private final CollectionExecutor executor;
     private final HttpSettings settings;
 
-    CollectionWrites(CollectionRuns runs, HttpSettings settings) {
-        this.runs = runs;
+    CollectionWrites(CollectionExecutor executor, HttpSettings settings) {
+        this.executor = executor;
         this.settings = settings;
     }
 
@@ -58,16 +58,16 @@ final class CollectionWrites {
             throw ProblemException.badRequest("A collection takes no idempotency key or session. Use a condition.");
         }
         Optional<Revision> expected = expected(parameters.condition());
-        Lifetime lifetime = lifetime(parameters, query);
+        Lifetime ttl = ttl(parameters, query);
         int part = query.number("part", 0, MAX_PARTS, 0);
         boolean hasMore = query.flag("more");
         Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
         Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
         exchange.readBody(
                 settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
-                    Unit write = TransferCommands.write(key, source, target, expected, lifetime, elements(body, part));
+                    Unit write = TransferCommands.write(key, source, target, expected, ttl, elements(body, part));
                     List<Unit> units = hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
-                    runs.run(exchange, key, true, units, replies -> respond(exchange, replies));
+                    executor.run(exchange, key, true, units, replies -> respond(exchange, replies));
                 });
     }
 
@@ -83,12 +83,12 @@ final class CollectionWrites {
         };
     }
 
-    private static Lifetime lifetime(WriteParameters parameters, Query query) {
+    private static Lifetime ttl(WriteParameters parameters, Query query) {
         Optional<String> until = query.text("expiresMillis");
         if (until.isEmpty()) {
-            return parameters.lifetime().orElse(Lifetime.FOREVER);
+            return parameters.ttl().orElse(Lifetime.FOREVER);
         }
-        if (!until.get().matches("\\d{1,18}") || parameters.lifetime().isPresent()) {
+        if (!until.get().matches("\\d{1,18}") || parameters.ttl().isPresent()) {
             throw ProblemException.badRequest(
                     "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
         }
@@ -100,7 +100,7 @@ final class CollectionWrites {
                 .filter(id -> id.matches("\\p{XDigit}{16}"))
                 .orElseThrow(() -> ProblemException.badRequest(
                         "part and more require upload: 16 random hexadecimal digits, the same for all parts."));
-        return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, runs.partitioning());
+        return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
     }
 
     private List<Element> elements(Bytes body, int part) {

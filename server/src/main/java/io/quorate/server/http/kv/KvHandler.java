@@ -62,10 +62,10 @@ public final class KvHandler {
         int limit = bodyFormat.form() == ValueForm.JSON ? settings.maxJsonBodyBytes() : settings.maxValueBytes();
         exchange.readBody(limit, () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
             Value value = Representations.value(bodyFormat, body, settings.maxValueBytes());
-            Lifetime lifetime = parameters.lifetime().orElse(Lifetime.FOREVER);
+            Lifetime ttl = parameters.ttl().orElse(Lifetime.FOREVER);
             write(
                     exchange,
-                    parameters.request(new Command.Put(key, value, parameters.condition(), lifetime)),
+                    parameters.request(new Command.Put(key, value, parameters.condition(), ttl)),
                     outcome -> WriteResponses.put(exchange, key, outcome));
         });
     }
@@ -105,12 +105,12 @@ public final class KvHandler {
         Bytes key = key(exchange);
         Query query = exchange.query(List.of(WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN));
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
-        Lifetime lifetime = parameters
-                .lifetime()
+        Lifetime ttl = parameters
+                .ttl()
                 .orElseThrow(() -> ProblemException.badRequest(
                         "PATCH changes a key's TTL and requires ?ttl=30s, for example, or ?ttl=none to"
                                 + " remove the TTL."));
-        WriteRequest request = parameters.request(new Command.Retime(key, lifetime, parameters.condition()));
+        WriteRequest request = parameters.request(new Command.Retime(key, ttl, parameters.condition()));
         write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome));
     }
 

@@ -44,10 +44,10 @@ final class KvReads {
     }
 
     /** The trace of a read: the gateway, the serving replica and the latency. */
-    private record ReadTrace(String takenBy, int partition, long sinceNanos) {
+    private record ReadTrace(String gateway, int partition, long sinceNanos) {
         void write(JsonGenerator json, Served served) {
             json.writeObjectPropertyStart(ExplanationJson.MEMBER);
-            json.writeStringProperty("takenBy", takenBy);
+            json.writeStringProperty("takenBy", gateway);
             json.writeStringProperty("servedBy", served.worker());
             json.writeStringProperty("role", served.role());
             json.writeNumberProperty("partition", partition);

@@ -16,12 +16,12 @@ import java.util.Optional;
 /**
  * The options of a write, parsed from its headers and query.
  *
- * @param lifetime empty if the request specifies no TTL
+ * @param ttl empty if the request specifies no TTL
  * @param acks see {@link WriteRequest#acks}
  * @param explain whether to return a timing trace
  */
 public record WriteParameters(
-        Condition condition, Optional<Lifetime> lifetime, Idempotency idempotency, int acks, boolean explain) {
+        Condition condition, Optional<Lifetime> ttl, Idempotency idempotency, int acks, boolean explain) {
     static final String TTL = "ttl";
     static final String W = "w";
     public static final String EXPLAIN = "explain";
@@ -31,7 +31,7 @@ public record WriteParameters(
     static WriteParameters of(Exchange exchange, Query query, boolean allowsTtl) {
         return new WriteParameters(
                 condition(exchange),
-                lifetime(exchange, query, allowsTtl),
+                ttl(exchange, query, allowsTtl),
                 Idempotency.of(exchange),
                 acks(query),
                 query.flag(EXPLAIN));
@@ -61,7 +61,7 @@ public record WriteParameters(
         return noneMatch.isPresent() ? EntityTags.excluded(noneMatch.get()) : EntityTags.required(match);
     }
 
-    private static Optional<Lifetime> lifetime(Exchange exchange, Query query, boolean allowsTtl) {
+    private static Optional<Lifetime> ttl(Exchange exchange, Query query, boolean allowsTtl) {
         Optional<String> parameter = query.text(TTL);
         Optional<String> header = Optional.ofNullable(exchange.header(KvHeaders.TTL));
         if (!allowsTtl && header.isPresent()) {
@@ -70,10 +70,10 @@ public record WriteParameters(
         if (parameter.isPresent() && header.isPresent()) {
             throw ProblemException.badRequest("ttl and Quorate-TTL are mutually exclusive.");
         }
-        return parameter.or(() -> header).map(WriteParameters::lifetime);
+        return parameter.or(() -> header).map(WriteParameters::ttl);
     }
 
-    static Lifetime lifetime(String text) {
+    static Lifetime ttl(String text) {
         return LifetimeText.parse(text)
                 .orElseThrow(() -> ProblemException.badRequest(
                         "A TTL (ttl, Quorate-TTL) must be none or an integer with the unit ms, s"

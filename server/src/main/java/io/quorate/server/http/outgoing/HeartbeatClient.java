@@ -51,14 +51,14 @@ public final class HeartbeatClient {
          *
          * @param controller its address
          */
-        record Answered(String controller, HeartbeatResponse response) implements Reply {}
+        record Responded(String controller, HeartbeatResponse response) implements Reply {}
 
         /**
          * No controller responded.
          *
          * @param detail the failure of each attempt, for the log
          */
-        record Unanswered(String detail) implements Reply {}
+        record NoResponse(String detail) implements Reply {}
     }
 
     /** Sends a heartbeat. Returns false, and never calls the callback, if one is already in flight. */
@@ -139,14 +139,14 @@ public final class HeartbeatClient {
 
         private void handleReply(String controller, HeartbeatResponse response) {
             if (response instanceof HeartbeatResponse.NotActive(Optional<String> active)) {
-                notActive = Optional.of(new Reply.Answered(controller, response));
+                notActive = Optional.of(new Reply.Responded(controller, response));
                 failures.add(controller + ": not active");
                 active.filter(hint -> !tried.contains(hint))
                         .or(this::untriedOne)
                         .ifPresentOrElse(this::tryNext, this::fail);
             } else {
                 current = controller;
-                finish(new Reply.Answered(controller, response));
+                finish(new Reply.Responded(controller, response));
             }
         }
 
@@ -167,7 +167,7 @@ public final class HeartbeatClient {
         private void fail() {
             int at = controllers.indexOf(tried.getFirst());
             current = controllers.get((at + 1) % controllers.size());
-            finish(notActive.orElseGet(() -> new Reply.Unanswered(String.join("; ", failures))));
+            finish(notActive.orElseGet(() -> new Reply.NoResponse(String.join("; ", failures))));
         }
 
         private void finish(Reply reply) {

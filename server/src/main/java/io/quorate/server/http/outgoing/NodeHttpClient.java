@@ -55,12 +55,12 @@ public final class NodeHttpClient {
                         .setHttp1MaxSize(CONNECTIONS_PER_NODE)
                         .setMaxWaitQueueSize(MAX_WAITING)
                         .setCleanerPeriod(CLEANER_PERIOD_MILLIS))
-                .withConnectHandler(NodeHttpClient::opened)
+                .withConnectHandler(NodeHttpClient::onConnect)
                 .build();
     }
 
     /** Suppresses the logging of connection errors, because each request reports its own failure. */
-    public static void opened(HttpConnection connection) {
+    public static void onConnect(HttpConnection connection) {
         connection.exceptionHandler(_ -> {});
     }
 

@@ -27,7 +27,7 @@ public final class ScanPositionClient {
         record Known(Optional<Bytes> position) implements Result {}
 
         /** The worker sent no valid response. */
-        record NotReached() implements Result {}
+        record Unreachable() implements Result {}
     }
 
     public ScanPositionClient(Vertx vertx, Dialer dialer, long timeoutMillis) {
@@ -51,12 +51,12 @@ public final class ScanPositionClient {
 
     private static Result read(NodeHttpClient.Result response) {
         return switch (response) {
-            case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ -> new Result.NotReached();
+            case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ -> new Result.Unreachable();
             case NodeHttpClient.Result.Response received -> {
                 if (received.status() == Problem.POSITION_GONE.httpStatus()) {
                     yield new Result.Known(Optional.empty());
                 }
-                yield received.status() == 200 ? read(received.body()) : new Result.NotReached();
+                yield received.status() == 200 ? read(received.body()) : new Result.Unreachable();
             }
         };
     }
@@ -66,10 +66,10 @@ public final class ScanPositionClient {
             String text = MAPPER.readTree(body.toArray()).path("position").asString("");
             Bytes position = Bytes.wrap(Base64.getUrlDecoder().decode(text));
             return position.length() < Integer.BYTES
-                    ? new Result.NotReached()
+                    ? new Result.Unreachable()
                     : new Result.Known(Optional.of(position));
         } catch (JacksonException | IllegalArgumentException malformed) {
-            return new Result.NotReached();
+            return new Result.Unreachable();
         }
     }
 

@@ -55,9 +55,9 @@ public final class WatchHandler {
         WatchScope scope = scope(prefix);
         ClusterWatch watch = new ClusterWatch(scope, prefix, position(exchange, query, scope), WAIT_MILLIS);
         WatchFormat format = WatchFormat.negotiate(exchange.header(HttpHeaders.ACCEPT));
-        OpenWatch.Options options =
-                new OpenWatch.Options(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
-        scheduler.add(new OpenWatch(service, exchange, watch, options, settings.requestTimeoutMillis(), scheduler));
+        WatchStream.Options options =
+                new WatchStream.Options(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
+        scheduler.add(new WatchStream(service, exchange, watch, options, settings.requestTimeoutMillis(), scheduler));
     }
 
     private static boolean mayContinue(Exchange exchange, Bytes prefix) {

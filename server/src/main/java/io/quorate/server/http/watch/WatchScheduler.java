@@ -26,8 +26,8 @@ public final class WatchScheduler {
     private final Vertx vertx;
     private final Context context;
     private final WatchMetrics metrics;
-    private final Set<OpenWatch> watches = new LinkedHashSet<>();
-    private final Set<OpenWatch> writable = new LinkedHashSet<>();
+    private final Set<WatchStream> watches = new LinkedHashSet<>();
+    private final Set<WatchStream> writable = new LinkedHashSet<>();
     private int partitions;
     private int requestsInFlight;
     private long bufferedBytes;
@@ -49,7 +49,7 @@ public final class WatchScheduler {
         return watches.size();
     }
 
-    void add(OpenWatch watch) {
+    void add(WatchStream watch) {
         watches.add(watch);
         partitions += watch.partitions();
         metrics.open(watches.size());
@@ -59,7 +59,7 @@ public final class WatchScheduler {
         watch.advance();
     }
 
-    void remove(OpenWatch watch) {
+    void remove(WatchStream watch) {
         if (watches.remove(watch)) {
             partitions -= watch.partitions();
             writable.remove(watch);
@@ -85,7 +85,7 @@ public final class WatchScheduler {
     }
 
     /** Schedules a watch that may have output for the next event loop iteration. */
-    void scheduleWrite(OpenWatch watch) {
+    void scheduleWrite(WatchStream watch) {
         writable.add(watch);
         if (!isScheduled) {
             isScheduled = true;
@@ -96,7 +96,7 @@ public final class WatchScheduler {
     private void writeRound() {
         isScheduled = false;
         int left = BYTES_PER_ITERATION;
-        for (OpenWatch watch : List.copyOf(writable)) {
+        for (WatchStream watch : List.copyOf(writable)) {
             if (left <= 0) {
                 break;
             }
@@ -108,7 +108,7 @@ public final class WatchScheduler {
         }
     }
 
-    private int write(OpenWatch watch) {
+    private int write(WatchStream watch) {
         writable.remove(watch);
         try {
             int written = watch.write();
@@ -127,7 +127,7 @@ public final class WatchScheduler {
             vertx.cancelTimer(timer);
             timer = -1;
         } else {
-            List.copyOf(watches).forEach(OpenWatch::tick);
+            List.copyOf(watches).forEach(WatchStream::tick);
         }
     }
 }

@@ -22,7 +22,7 @@ import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.kv.BatchHandler;
 import io.quorate.server.http.kv.CollectionHandler;
 import io.quorate.server.http.kv.KeyPages;
-import io.quorate.server.http.kv.KvCollection;
+import io.quorate.server.http.kv.KvPrefixHandler;
 import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.ReplicateHandler;
 import io.quorate.server.http.kv.SessionHandler;
@@ -49,8 +49,8 @@ public final class WorkerHttp {
     private final WorkerService service;
     private final AccessService access;
     private final KvHandler kv;
-    private final KvCollection collection;
-    private final CollectionHandler redisCollections;
+    private final KvPrefixHandler prefixes;
+    private final CollectionHandler collections;
     private final BatchHandler batch;
     private final SessionHandler session;
     private final WatchMetrics watchMetrics = new WatchMetrics();
@@ -78,8 +78,8 @@ public final class WorkerHttp {
         this.service = service;
         this.access = settings.access();
         this.kv = new KvHandler(service, settings);
-        this.collection = new KvCollection(service, settings);
-        this.redisCollections = new CollectionHandler(service, settings);
+        this.prefixes = new KvPrefixHandler(service, settings);
+        this.collections = new CollectionHandler(service, settings);
         this.batch = new BatchHandler(service, settings);
         this.session = new SessionHandler(service, settings);
         this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
@@ -129,7 +129,7 @@ public final class WorkerHttp {
             return;
         }
         if (path.startsWith(CollectionHandler.PREFIX)) {
-            redisCollections.handle(exchange);
+            collections.handle(exchange);
             return;
         }
         if (path.startsWith(ReplicateHandler.PREFIX)) {
@@ -137,7 +137,7 @@ public final class WorkerHttp {
             return;
         }
         switch (path) {
-            case "/kv" -> collection.handle(exchange);
+            case "/kv" -> prefixes.handle(exchange);
             case "/batch" -> Routes.post(exchange, path, batch::handle);
             case "/sessions" -> Routes.post(exchange, path, session::handle);
             case "/watch" -> watch.handle(exchange);

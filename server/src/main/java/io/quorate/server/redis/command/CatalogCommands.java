@@ -39,7 +39,7 @@ final class CatalogCommands {
                         .map(spec -> Reply.bulk(lower(spec)))
                         .toList()));
             }
-            case "GETKEYS" -> Prepared.known(keys(arguments));
+            case "GETKEYS" -> Prepared.ofReply(keys(arguments));
             case "DOCS" -> new Prepared.Immediate(() -> docs(named(arguments.from(2))));
             case "INFO" ->
                 new Prepared.Immediate(

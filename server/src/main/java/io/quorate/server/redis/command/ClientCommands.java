@@ -34,41 +34,41 @@ public final class ClientCommands {
         return switch (arguments.word(1)) {
             case "SETNAME" -> setName(arguments, client);
             case "GETNAME" -> {
-                requireWords(arguments, 2);
+                requireArity(arguments, 2);
                 yield new Prepared.Immediate(
                         () -> client.name().isEmpty() ? Reply.NULL : new Reply.Bulk(client.name()));
             }
             case "ID" -> {
-                requireWords(arguments, 2);
-                yield Prepared.known(new Reply.Int(client.id()));
+                requireArity(arguments, 2);
+                yield Prepared.ofReply(new Reply.Int(client.id()));
             }
             case "INFO" -> {
-                requireWords(arguments, 2);
+                requireArity(arguments, 2);
                 yield new Prepared.Immediate(() -> new Reply.Verbatim(client.line()));
             }
             case "LIST" -> list(arguments, client);
             case "UNBLOCK" -> unblock(arguments, client);
             case "SETINFO" -> setInfo(arguments, client);
             case "NO-EVICT", "NO-TOUCH" -> {
-                requireWords(arguments, 3);
+                requireArity(arguments, 3);
                 String wanted = arguments.word(2);
                 if (!wanted.equals("ON") && !wanted.equals("OFF")) {
                     throw Errors.syntax();
                 }
-                yield Prepared.known(Reply.OK);
+                yield Prepared.ofReply(Reply.OK);
             }
             default -> throw Errors.subcommand("CLIENT", arguments.at(1));
         };
     }
 
-    private static void requireWords(Arguments arguments, int count) throws CommandException {
+    private static void requireArity(Arguments arguments, int count) throws CommandException {
         if (arguments.count() != count) {
             throw Errors.arity("client|" + arguments.word(1));
         }
     }
 
     private static Prepared setName(Arguments arguments, ClientState client) throws CommandException {
-        requireWords(arguments, 3);
+        requireArity(arguments, 3);
         Bytes name = ConnectionCommands.checkedName(arguments.at(2));
         return new Prepared.Immediate(() -> {
             client.name(name);
@@ -78,7 +78,7 @@ public final class ClientCommands {
 
     /** IDs are unique only within a worker, so it finds only this worker's clients, and only those of the same user. */
     private static Prepared unblock(Arguments arguments, ClientState client) throws CommandException {
-        requireWords(arguments, Math.clamp(arguments.count(), 3, 4));
+        requireArity(arguments, Math.clamp(arguments.count(), 3, 4));
         long id = arguments.integer(2);
         Reply reply = switch (arguments.count() == 3 ? "TIMEOUT" : arguments.word(3)) {
             case "TIMEOUT" -> new Reply.NullArray();
@@ -116,13 +116,13 @@ public final class ClientCommands {
         if (!client.cluster().isUpgraded()) {
             return new Prepared.Immediate(() -> new Reply.Verbatim(own.get()));
         }
-        return Prepared.later(callback -> client.settings()
+        return Prepared.deferredReply(callback -> client.settings()
                 .shared()
                 .peers()
-                .askAll(
+                .queryAll(
                         new PeerQuery(PeerQuery.Kind.CLIENTS, type),
-                        answers -> new Reply.Verbatim(answers.stream()
-                                .map(answer -> answer instanceof Reply.Verbatim(String text) ? text : "")
+                        replies -> new Reply.Verbatim(replies.stream()
+                                .map(reply -> reply instanceof Reply.Verbatim(String text) ? text : "")
                                 .collect(Collectors.joining("", own.get(), ""))),
                         callback));
     }
@@ -151,7 +151,7 @@ public final class ClientCommands {
     }
 
     private static Prepared setInfo(Arguments arguments, ClientState client) throws CommandException {
-        requireWords(arguments, 4);
+        requireArity(arguments, 4);
         Bytes value = ConnectionCommands.checkedName(arguments.at(3));
         return switch (arguments.word(2)) {
             case "LIB-NAME" ->

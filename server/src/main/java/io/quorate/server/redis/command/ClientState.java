@@ -148,7 +148,7 @@ public final class ClientState {
     }
 
     /** Authenticates the connection as the user in its client certificate. */
-    public void certified(String user) {
+    public void authenticateByCertificate(String user) {
         if (caller.isAnonymous()) {
             caller = settings.access().authenticateByCertificate(user, address());
         }
@@ -260,7 +260,7 @@ public final class ClientState {
         invalidDatabase = true;
     }
 
-    public void sent(String command) {
+    public void recordCommand(String command) {
         lastCommand = command;
     }
 

@@ -60,7 +60,7 @@ public final class CommandTable {
             return (arguments, _) -> new Prepared.Keyed(spec, arguments, Optional.empty());
         }
         return (arguments, client) ->
-                Prepared.known(spec.handler().run(arguments, client.cluster().localKeyspace(_ -> Optional.empty())));
+                Prepared.ofReply(spec.handler().run(arguments, client.cluster().localKeyspace(_ -> Optional.empty())));
     }
 
     /** @param name in upper case */

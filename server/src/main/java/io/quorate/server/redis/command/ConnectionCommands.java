@@ -45,7 +45,7 @@ final class ConnectionCommands {
         long database = arguments.integer(1);
         if (database == client.database()) {
             client.select(client.database());
-            return Prepared.known(Reply.OK);
+            return Prepared.ofReply(Reply.OK);
         }
         if (client.transaction().isPresent()) {
             client.transaction().get().abort();
@@ -59,7 +59,7 @@ final class ConnectionCommands {
             client.cluster().requireUpgraded("a database other than 0");
         }
         client.select((int) database);
-        return Prepared.known(Reply.OK);
+        return Prepared.ofReply(Reply.OK);
     }
 
     private static Prepared hello(Arguments arguments, ClientState client) throws CommandException {

@@ -57,14 +57,14 @@ final class InfoCommand {
     private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
         ClientRegistry registry = client.registry();
         Cluster cluster = client.cluster();
-        Permissions rights = client.permissions();
+        Permissions permissions = client.permissions();
         Consumer<Optional<List<KeyCount.Count>>> onListed = counts -> {
             registry.listingEnded();
             onCounted.accept(counts);
         };
-        if (!rights.canRead(Bytes.EMPTY)) {
+        if (!permissions.canRead(Bytes.EMPTY)) {
             List<Integer> readable = IntStream.range(1, Databases.COUNT)
-                    .filter(database -> rights.canRead(Databases.prefix(database)))
+                    .filter(database -> permissions.canRead(Databases.prefix(database)))
                     .boxed()
                     .toList();
             if (!wanted.contains(KEYSPACE) || readable.isEmpty() || !cluster.isUpgraded() || !registry.beginListing()) {

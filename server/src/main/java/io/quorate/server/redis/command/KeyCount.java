@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  * at most a tenth of the time, and only the first client waits for it. Confined to the event loop.
  */
 public final class KeyCount {
-    public static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    public static final long SLOW_THRESHOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int IDLE_FACTOR = 10;
 
     /** @param expiring the number of keys with a TTL */
@@ -74,7 +74,7 @@ public final class KeyCount {
 
     /** Returns a possibly stale count; empty if none is available within the request timeout. */
     public void recent(Cluster cluster, Consumer<Optional<List<Count>>> callback) {
-        boolean isSlow = tookNanos > QUICK_NANOS;
+        boolean isSlow = tookNanos > SLOW_THRESHOLD_NANOS;
         if (!isCounting && (!isSlow || nanos.getAsLong() - endedNanos >= IDLE_FACTOR * tookNanos)) {
             isCounting = true;
             count(cluster, this::counted);

@@ -18,6 +18,6 @@ public interface PositionSource {
         /** The position as encoded by {@link WorkerRedis#position}; empty if the worker no longer has it. */
         record Known(Optional<Bytes> position) implements Result {}
 
-        record NotReached() implements Result {}
+        record Unreachable() implements Result {}
     }
 }

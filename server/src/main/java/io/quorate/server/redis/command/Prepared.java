@@ -54,11 +54,11 @@ public sealed interface Prepared {
     }
 
     /** Returns a command whose reply the other workers provide. */
-    static Prepared later(Consumer<Consumer<Reply>> work) {
-        return new Deferred(callback -> work.accept(reply -> callback.accept(known(reply))));
+    static Prepared deferredReply(Consumer<Consumer<Reply>> work) {
+        return new Deferred(callback -> work.accept(reply -> callback.accept(ofReply(reply))));
     }
 
-    static Prepared known(Reply reply) {
+    static Prepared ofReply(Reply reply) {
         return new Immediate(() -> reply);
     }
 }

@@ -118,10 +118,10 @@ public final class PubSubCommands {
             case "CHANNELS", "SHARDCHANNELS" -> channels(kind, arguments, client);
             case "NUMSUB", "SHARDNUMSUB" -> {
                 List<Topic> channels = allowed(topics(kind, arguments.from(2)), "PUBSUB", client);
-                yield Prepared.later(callback -> counts.subscribers(channels, callback));
+                yield Prepared.deferredReply(callback -> counts.subscribers(channels, callback));
             }
             case "NUMPAT" ->
-                Prepared.later(callback ->
+                Prepared.deferredReply(callback ->
                         counts.topics(new Topic(Kind.PATTERN, ANY), names -> new Reply.Int(names.size()), callback));
             default -> throw Errors.subcommand("PUBSUB", arguments.at(1));
         };
@@ -134,7 +134,7 @@ public final class PubSubCommands {
                     + Errors.abbreviate(arguments.at(1)) + "'. Try PUBSUB HELP.");
         }
         Topic filter = new Topic(kind, arguments.count() == 3 ? arguments.at(2) : ANY);
-        return Prepared.later(callback -> client.subscriptions()
+        return Prepared.deferredReply(callback -> client.subscriptions()
                 .counts()
                 .topics(
                         filter,

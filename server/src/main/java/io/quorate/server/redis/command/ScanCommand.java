@@ -62,7 +62,7 @@ final class ScanCommand {
         ScanOptions options = ScanOptions.of(arguments);
         DatabaseScans scans = DatabaseScans.of(client);
         return !scans.isPossible(options.glob().prefix())
-                ? Prepared.known(reply(0, List.of()))
+                ? Prepared.ofReply(reply(0, List.of()))
                 : new Prepared.Exclusive((cluster, ackTracker, callback) ->
                         new ScanCommand(cluster, scans, client.positions(), options, callback).find(cursor));
     }
@@ -99,7 +99,7 @@ final class ScanCommand {
         }
         positions.source().fetch(addresses.removeFirst(), cursor, response -> {
             switch (response) {
-                case PositionSource.Result.NotReached _ ->
+                case PositionSource.Result.Unreachable _ ->
                     callback.accept(Errors.failure(
                             "TRYAGAIN the worker that keeps this SCAN cursor does not answer: if it stays away, begin"
                                     + " again with 0"));

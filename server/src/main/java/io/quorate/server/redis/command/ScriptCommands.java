@@ -65,7 +65,7 @@ final class ScriptCommands {
         CommandSpec<LeaderCommand> spec = atLeader(name);
         return spec.withHandler((arguments, client) -> {
             if (arguments.at(1).length() != SHA1_DIGITS) {
-                return Prepared.known(Errors.NO_SCRIPT);
+                return Prepared.ofReply(Errors.NO_SCRIPT);
             }
             ScriptCalls.keyCount(arguments);
             Bytes sha1 = sha1(arguments.at(1));
@@ -79,17 +79,17 @@ final class ScriptCommands {
                     .fetch(
                             sha1,
                             fetched -> callback.accept(fetched.map(program -> call(spec, arguments, program))
-                                    .orElseGet(() -> Prepared.known(Errors.NO_SCRIPT)))));
+                                    .orElseGet(() -> Prepared.ofReply(Errors.NO_SCRIPT)))));
         });
     }
 
     private static Prepared call(CommandSpec<LeaderCommand> spec, Arguments arguments, ScriptEngine.Program program) {
-        List<Bytes> words = new ArrayList<>(arguments.words());
-        words.set(0, Bytes.utf8(spec.name()));
-        words.set(1, program.sha1());
+        List<Bytes> args = new ArrayList<>(arguments.words());
+        args.set(0, Bytes.utf8(spec.name()));
+        args.set(1, program.sha1());
         return new Prepared.Keyed(
                 spec,
-                new Arguments(words),
+                new Arguments(args),
                 Optional.of(new RunRequest.Script(program.sha1(), Optional.of(program.source()))));
     }
 
@@ -112,11 +112,11 @@ final class ScriptCommands {
         return switch (subcommand) {
             case "LOAD" -> {
                 ScriptEngine.Program program = scripts.engine().load(arguments.at(2));
-                yield Prepared.later(
+                yield Prepared.deferredReply(
                         callback -> scripts.share(program, () -> callback.accept(new Reply.Bulk(program.sha1()))));
             }
             case "EXISTS" ->
-                Prepared.later(callback -> scripts.exist(
+                Prepared.deferredReply(callback -> scripts.exist(
                         arguments.from(2).stream().map(ScriptCommands::sha1).toList(), callback));
             case "FLUSH" -> flush(arguments, client);
             case "KILL" -> throw new CommandException("NOTBUSY No scripts in execution right now.");

@@ -87,7 +87,7 @@ final class ServerCommands {
         if (!isWanted.test(NotificationConfig.NAME)
                 || !client.cluster().isUpgraded()
                 || client.transaction().isPresent()) {
-            return Prepared.known(pairs(values));
+            return Prepared.ofReply(pairs(values));
         }
         return new Prepared.Exclusive((_, _, callback) -> new NotificationConfig(client, callback).get(events -> {
             values.put(NotificationConfig.NAME, events.text());

@@ -123,19 +123,19 @@ public final class SlowLog {
     }
 
     private static Reply reply(Entry entry, Permissions reader) {
-        List<Reply> words = new ArrayList<>(List.of(Reply.bulk(entry.command())));
+        List<Reply> args = new ArrayList<>(List.of(Reply.bulk(entry.command())));
         entry.key()
                 .filter(key -> reader.canRead(Databases.stored(entry.database(), key)))
-                .ifPresent(key -> words.add(new Reply.Bulk(key)));
-        int omitted = entry.arguments() + 1 - words.size();
+                .ifPresent(key -> args.add(new Reply.Bulk(key)));
+        int omitted = entry.arguments() + 1 - args.size();
         if (omitted > 0) {
-            words.add(Reply.bulk("... (" + omitted + " more arguments)"));
+            args.add(Reply.bulk("... (" + omitted + " more arguments)"));
         }
         return new Reply.Array(List.of(
                 new Reply.Int(entry.id()),
                 new Reply.Int(entry.unixSeconds()),
                 new Reply.Int(entry.micros()),
-                new Reply.Array(words),
+                new Reply.Array(args),
                 Reply.bulk(entry.address()),
                 new Reply.Bulk(entry.clientName())));
     }

@@ -59,7 +59,7 @@ final class SubcommandHelp {
                 .toList());
         return spec.withHandler((arguments, client) ->
                 arguments.count() == 2 && arguments.word(1).equals("HELP")
-                        ? Prepared.known(help)
+                        ? Prepared.ofReply(help)
                         : spec.handler().of(arguments, client));
     }
 }

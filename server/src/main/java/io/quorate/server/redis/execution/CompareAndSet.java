@@ -86,7 +86,7 @@ final class CompareAndSet {
         new KeyReads(cluster, List.copyOf(needed), result -> {
                     switch (result) {
                         case KeyReads.Result.Failed(Reply.Failure why) -> callback.accept(why);
-                        case KeyReads.Result.Seen(var records, boolean isSnapshot) -> evaluate(records, isSnapshot);
+                        case KeyReads.Result.Records(var records, boolean isSnapshot) -> evaluate(records, isSnapshot);
                     }
                 })
                 .start();

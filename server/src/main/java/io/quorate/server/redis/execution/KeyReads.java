@@ -21,7 +21,7 @@ final class KeyReads {
 
     sealed interface Result {
         /** @param isSnapshot whether the records are known to have coexisted at one revision */
-        record Seen(Map<Bytes, Optional<Record>> records, boolean isSnapshot) implements Result {}
+        record Records(Map<Bytes, Optional<Record>> records, boolean isSnapshot) implements Result {}
 
         /** A key could not be read. */
         record Failed(Reply.Failure why) implements Result {}
@@ -63,7 +63,7 @@ final class KeyReads {
         if (inFlight == 0 && !ended) {
             ended = true;
             callback.accept(failure.<Result>map(Result.Failed::new)
-                    .orElseGet(() -> new Result.Seen(records, keys.size() == 1 || !sawConcurrentWrite)));
+                    .orElseGet(() -> new Result.Records(records, keys.size() == 1 || !sawConcurrentWrite)));
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param strictMultikey whether commands that span partitions are rejected
  * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
  * @param receivingBytes see {@link RedisLimits#receivingBytes}
- * @param opened called for each new connection before anything is read from it
+ * @param connectionHook called for each new connection before anything is read from it
  * @param user returns the user in a connection's client certificate
  * @param shared the scripts and subscriptions
  */
@@ -30,7 +30,7 @@ public record RedisSettings(
         boolean strictMultikey,
         boolean allowFlush,
         long receivingBytes,
-        Consumer<ChannelPipeline> opened,
+        Consumer<ChannelPipeline> connectionHook,
         AccessService access,
         Function<ChannelPipeline, Optional<String>> user,
         SharedState shared) {

@@ -29,7 +29,7 @@ public final class PeerQueries {
     /** How long a query waits for its answers. */
     public static final long TIMEOUT_MILLIS = 1_000;
 
-    /** How long {@link #askAll} tries. This outlasts a failover, and the keepalive timeout of a link to a lost machine. */
+    /** How long {@link #queryAll} tries. This outlasts a failover, and the keepalive timeout of a link to a lost machine. */
     public static final long ALL_TIMEOUT_MILLIS = 10_000;
 
     private static final long RETRY_MILLIS = 200;
@@ -55,7 +55,7 @@ public final class PeerQueries {
         Reply answer(String worker, List<Bytes> arguments);
     }
 
-    private record Pending(Set<String> awaited, SortedMap<String, Reply> answers, Runnable onEnd) {}
+    private record Pending(Set<String> awaited, SortedMap<String, Reply> replies, Runnable onEnd) {}
 
     private final String self;
     private final Network network;
@@ -65,7 +65,7 @@ public final class PeerQueries {
     private final Set<String> connected = new TreeSet<>();
 
     /** The workers that have let a query time out. No query waits for them until they answer again. */
-    private final Set<String> silent = new TreeSet<>();
+    private final Set<String> unresponsive = new TreeSet<>();
 
     /** The workers for which a call of {@link #onMissed} is scheduled. */
     private final Set<String> missed = new TreeSet<>();
@@ -107,7 +107,7 @@ public final class PeerQueries {
     }
 
     /** Sends the query to the connected workers, and ignores their answers. */
-    public void tellConnected(PeerQuery query) {
+    public void broadcast(PeerQuery query) {
         connected.forEach(worker -> sendOneWay(worker, query));
     }
 
@@ -137,61 +137,61 @@ public final class PeerQueries {
     }
 
     /** Calls back with the answers that arrive in time, by worker. */
-    public void askConnected(PeerQuery query, Consumer<SortedMap<String, Reply>> callback) {
-        SortedMap<String, Reply> answers = new TreeMap<>();
-        ask(connected, query, answers, () -> callback.accept(answers));
+    public void queryConnected(PeerQuery query, Consumer<SortedMap<String, Reply>> callback) {
+        SortedMap<String, Reply> replies = new TreeMap<>();
+        fanOut(connected, query, replies, () -> callback.accept(replies));
     }
 
     /**
      * Calls back with the combined answers of all other workers that are running, or with an error that names a worker that
      * did not answer. A worker is taken to be down if it cannot be connected to and leads no partition.
      */
-    public void askAll(PeerQuery query, Function<Collection<Reply>, Reply> combine, Consumer<Reply> callback) {
+    public void queryAll(PeerQuery query, Function<Collection<Reply>, Reply> combine, Consumer<Reply> callback) {
         long deadlineNanos = scheduler.nanos() + ALL_TIMEOUT_MILLIS * Now.NANOS_PER_MILLI;
-        SortedMap<String, Reply> answers = new TreeMap<>();
-        askUntil(deadlineNanos, query, answers, () -> {
-            Set<String> missing = missing(answers);
+        SortedMap<String, Reply> replies = new TreeMap<>();
+        retryUntil(deadlineNanos, query, replies, () -> {
+            Set<String> missing = missing(replies);
             callback.accept(
                     missing.isEmpty()
-                            ? answers.values().stream()
+                            ? replies.values().stream()
                                     .filter(Reply.Failure.class::isInstance)
                                     .findFirst()
-                                    .orElseGet(() -> combine.apply(answers.values()))
+                                    .orElseGet(() -> combine.apply(replies.values()))
                             : Errors.failure("TRYAGAIN worker "
                                     + missing.iterator().next() + " did not answer" + Responder.SEE_STATUS));
         });
     }
 
-    private void askUntil(long deadlineNanos, PeerQuery query, SortedMap<String, Reply> answers, Runnable onEnd) {
-        Set<String> workers = missing(answers);
+    private void retryUntil(long deadlineNanos, PeerQuery query, SortedMap<String, Reply> replies, Runnable onEnd) {
+        Set<String> workers = missing(replies);
         workers.retainAll(connected);
-        ask(workers, query, answers, () -> {
-            if (missing(answers).isEmpty() || scheduler.nanos() - deadlineNanos >= 0) {
+        fanOut(workers, query, replies, () -> {
+            if (missing(replies).isEmpty() || scheduler.nanos() - deadlineNanos >= 0) {
                 onEnd.run();
             } else {
-                scheduler.after(RETRY_MILLIS, () -> askUntil(deadlineNanos, query, answers, onEnd));
+                scheduler.after(RETRY_MILLIS, () -> retryUntil(deadlineNanos, query, replies, onEnd));
             }
         });
     }
 
-    private Set<String> missing(Map<String, Reply> answers) {
+    private Set<String> missing(Map<String, Reply> replies) {
         Set<String> running = new TreeSet<>(connected);
         network.map()
                 .routes()
                 .values()
                 .forEach(route -> route.leader().map(Member::worker).ifPresent(running::add));
         running.remove(self);
-        running.removeAll(answers.keySet());
+        running.removeAll(replies.keySet());
         return running;
     }
 
-    private void ask(Set<String> workers, PeerQuery query, SortedMap<String, Reply> answers, Runnable onEnd) {
+    private void fanOut(Set<String> workers, PeerQuery query, SortedMap<String, Reply> replies, Runnable onEnd) {
         long id = ++lastId;
         Set<String> awaited = new TreeSet<>();
         for (String worker : workers) {
             if (pending.size() >= MAX_PENDING) {
                 reportMissedLater(worker);
-            } else if (send(worker, new Message.Query(id, query)) && !silent.contains(worker)) {
+            } else if (send(worker, new Message.Query(id, query)) && !unresponsive.contains(worker)) {
                 awaited.add(worker);
             }
         }
@@ -199,11 +199,11 @@ public final class PeerQueries {
             onEnd.run();
             return;
         }
-        pending.put(id, new Pending(awaited, answers, onEnd));
+        pending.put(id, new Pending(awaited, replies, onEnd));
         scheduler.after(TIMEOUT_MILLIS, () -> {
             Pending late = pending.remove(id);
             if (late != null) {
-                silent.addAll(late.awaited());
+                unresponsive.addAll(late.awaited());
                 late.onEnd().run();
             }
         });
@@ -223,10 +223,10 @@ public final class PeerQueries {
     }
 
     public void received(String worker, Message.Answer answer) {
-        silent.remove(worker);
+        unresponsive.remove(worker);
         Pending query = pending.get(answer.id());
         if (query != null) {
-            query.answers().put(worker, answer.reply());
+            query.replies().put(worker, answer.reply());
             stopAwaiting(answer.id(), worker);
         }
     }
@@ -241,7 +241,7 @@ public final class PeerQueries {
 
     /** The outgoing connection to a worker was established or lost. */
     public void linkChanged(String worker, boolean isUp) {
-        silent.remove(worker);
+        unresponsive.remove(worker);
         if (isUp) {
             connected.add(worker);
             reportMissed(worker);

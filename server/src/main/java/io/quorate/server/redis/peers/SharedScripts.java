@@ -67,21 +67,21 @@ public final class SharedScripts {
     /** Sends a new script to the other workers, without waiting for them. */
     public void shareIfNew(Program program) {
         if (markSent(program)) {
-            peers.tellConnected(new PeerQuery(Kind.LOAD_SCRIPT, List.of(program.source())));
+            peers.broadcast(new PeerQuery(Kind.LOAD_SCRIPT, List.of(program.source())));
         }
     }
 
     /** Sends a script to the other workers, and calls back once those that can be reached have it. */
     public void share(Program program, Runnable callback) {
         markSent(program);
-        peers.askConnected(new PeerQuery(Kind.LOAD_SCRIPT, List.of(program.source())), _ -> callback.run());
+        peers.queryConnected(new PeerQuery(Kind.LOAD_SCRIPT, List.of(program.source())), _ -> callback.run());
     }
 
     /** Looks for a script at the other workers, and caches it. */
     public void fetch(Bytes sha1, Consumer<Optional<Program>> callback) {
-        peers.askConnected(
+        peers.queryConnected(
                 new PeerQuery(Kind.FETCH_SCRIPT, List.of(sha1)),
-                answers -> callback.accept(answers.values().stream()
+                replies -> callback.accept(replies.values().stream()
                         .filter(Reply.Bulk.class::isInstance)
                         .findFirst()
                         .flatMap(source -> received(((Reply.Bulk) source).bytes()))
@@ -95,9 +95,9 @@ public final class SharedScripts {
             callback.accept(new Reply.Array(flags));
             return;
         }
-        peers.askConnected(new PeerQuery(Kind.HAS_SCRIPTS, sha1s), answers -> {
-            for (Reply answer : answers.values()) {
-                if (answer instanceof Reply.Array(List<Reply> theirs) && theirs.size() == flags.size()) {
+        peers.queryConnected(new PeerQuery(Kind.HAS_SCRIPTS, sha1s), replies -> {
+            for (Reply reply : replies.values()) {
+                if (reply instanceof Reply.Array(List<Reply> theirs) && theirs.size() == flags.size()) {
                     for (int at = 0; at < flags.size(); at++) {
                         flags.set(at, theirs.get(at).equals(Reply.ONE) ? Reply.ONE : flags.get(at));
                     }
@@ -116,7 +116,7 @@ public final class SharedScripts {
     /** Empties the cache of every worker. */
     public void flush(Consumer<Reply> callback) {
         Reply flushed = flushHere();
-        peers.askAll(new PeerQuery(Kind.FLUSH_SCRIPTS, List.of()), _ -> flushed, callback);
+        peers.queryAll(new PeerQuery(Kind.FLUSH_SCRIPTS, List.of()), _ -> flushed, callback);
     }
 
     private Reply flushHere() {

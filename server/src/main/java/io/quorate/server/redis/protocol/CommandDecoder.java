@@ -15,10 +15,10 @@ import java.util.Optional;
 public final class CommandDecoder {
     public sealed interface Decoded {
         /**
-         * @param words the command name and its arguments
+         * @param args the command name and its arguments
          * @param bytes their total size
          */
-        record Complete(List<Bytes> words, int bytes) implements Decoded {}
+        record Complete(List<Bytes> args, int bytes) implements Decoded {}
 
         /** The rest of a command has not arrived yet. */
         record NeedsMore() implements Decoded {}
@@ -44,11 +44,11 @@ public final class CommandDecoder {
     private int end;
     private int scanned;
 
-    private List<Bytes> words = new ArrayList<>();
+    private List<Bytes> args = new ArrayList<>();
     private int frameBytes;
     private int argumentsLeft;
     private int bulkBytes = NO_LINE;
-    private Optional<Decoded.Malformed> bad = Optional.empty();
+    private Optional<Decoded.Malformed> error = Optional.empty();
 
     public CommandDecoder(int maxFrameBytes) {
         this.maxFrameBytes = maxFrameBytes;
@@ -61,13 +61,13 @@ public final class CommandDecoder {
 
     public void add(byte[] chunk) {
         if (end + chunk.length > buffer.length) {
-            makeRoom(chunk.length);
+            ensureCapacity(chunk.length);
         }
         System.arraycopy(chunk, 0, buffer, end, chunk.length);
         end += chunk.length;
     }
 
-    private void makeRoom(int more) {
+    private void ensureCapacity(int more) {
         int buffered = end - start;
         int needed = buffered + more;
         boolean fits = needed <= buffer.length;
@@ -89,12 +89,12 @@ public final class CommandDecoder {
     }
 
     public Decoded next() {
-        if (bad.isPresent()) {
-            return bad.get();
+        if (error.isPresent()) {
+            return error.get();
         }
         Decoded found = find();
         if (found instanceof Decoded.Malformed reason) {
-            bad = Optional.of(reason);
+            error = Optional.of(reason);
         }
         if (start == end) {
             start = 0;
@@ -121,23 +121,23 @@ public final class CommandDecoder {
         if (start == end) {
             return Optional.of(NEEDS_MORE);
         }
-        boolean isList = buffer[start] == '*';
+        boolean isMultibulk = buffer[start] == '*';
         int lineEnd = lineEnd();
         if (lineEnd == NO_LINE) {
-            return lineOpen(isList ? "too big mbulk count string" : "too big inline request");
+            return incompleteLine(isMultibulk ? "too big mbulk count string" : "too big inline request");
         }
         int from = start;
         start = lineEnd + 1;
         scanned = start;
         int contentEnd = lineEnd > from && buffer[lineEnd - 1] == '\r' ? lineEnd - 1 : lineEnd;
-        return isList ? list(from + 1, contentEnd) : inline(from, contentEnd);
+        return isMultibulk ? multibulk(from + 1, contentEnd) : inline(from, contentEnd);
     }
 
-    private Optional<Decoded> lineOpen(String tooLong) {
+    private Optional<Decoded> incompleteLine(String tooLong) {
         return Optional.of(end - start > MAX_LINE_BYTES ? protocolError(tooLong) : NEEDS_MORE);
     }
 
-    private Optional<Decoded> list(int from, int to) {
+    private Optional<Decoded> multibulk(int from, int to) {
         Optional<Integer> count = number(from, to);
         if (count.isEmpty() || count.get() > MAX_ARGUMENTS) {
             return Optional.of(protocolError("invalid multibulk length"));
@@ -174,7 +174,7 @@ public final class CommandDecoder {
         if (buffer[contentEnd] != '\r' || buffer[contentEnd + 1] != '\n') {
             return Optional.of(protocolError("an argument does not end where its length says"));
         }
-        words.add(Bytes.copyOf(buffer, start, bulkBytes));
+        args.add(Bytes.copyOf(buffer, start, bulkBytes));
         frameBytes += bulkBytes;
         start = contentEnd + 2;
         scanned = start;
@@ -192,7 +192,7 @@ public final class CommandDecoder {
         }
         int lineEnd = lineEnd();
         if (lineEnd == NO_LINE) {
-            return lineOpen("too big bulk count string");
+            return incompleteLine("too big bulk count string");
         }
         int contentEnd = buffer[lineEnd - 1] == '\r' ? lineEnd - 1 : lineEnd;
         Optional<Integer> length = number(start + 1, contentEnd);
@@ -206,8 +206,8 @@ public final class CommandDecoder {
     }
 
     private Decoded complete() {
-        Decoded complete = new Decoded.Complete(Collections.unmodifiableList(words), frameBytes);
-        words = new ArrayList<>();
+        Decoded complete = new Decoded.Complete(Collections.unmodifiableList(args), frameBytes);
+        args = new ArrayList<>();
         frameBytes = 0;
         return complete;
     }

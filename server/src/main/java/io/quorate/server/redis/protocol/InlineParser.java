@@ -22,49 +22,49 @@ public final class InlineParser {
 
     /** Returns empty if a quote is unclosed or a closing quote is not followed by a space. */
     public static Optional<List<Bytes>> split(Bytes line) {
-        return new InlineParser(line).words();
+        return new InlineParser(line).args();
     }
 
-    private Optional<List<Bytes>> words() {
-        List<Bytes> words = new ArrayList<>();
+    private Optional<List<Bytes>> args() {
+        List<Bytes> args = new ArrayList<>();
         while (true) {
             while (at < line.length() && isSpace(line.at(at))) {
                 at++;
             }
             if (at == line.length()) {
-                return Optional.of(words);
+                return Optional.of(args);
             }
-            Optional<Bytes> word = word();
-            if (word.isEmpty()) {
+            Optional<Bytes> argument = argument();
+            if (argument.isEmpty()) {
                 return Optional.empty();
             }
-            words.add(word.get());
+            args.add(argument.get());
         }
     }
 
-    private Optional<Bytes> word() {
-        ByteArrayOutputStream word = new ByteArrayOutputStream();
+    private Optional<Bytes> argument() {
+        ByteArrayOutputStream argument = new ByteArrayOutputStream();
         while (at < line.length() && !isSpace(line.at(at))) {
             byte next = line.at(at++);
             if (next == '"' || next == '\'') {
-                boolean closed = next == '"' ? doubleQuoted(word) : singleQuoted(word);
+                boolean closed = next == '"' ? doubleQuoted(argument) : singleQuoted(argument);
                 if (!closed || (at < line.length() && !isSpace(line.at(at)))) {
                     return Optional.empty();
                 }
             } else {
-                word.write(next);
+                argument.write(next);
             }
         }
-        return Optional.of(Bytes.wrap(word.toByteArray()));
+        return Optional.of(Bytes.wrap(argument.toByteArray()));
     }
 
-    private boolean doubleQuoted(ByteArrayOutputStream word) {
+    private boolean doubleQuoted(ByteArrayOutputStream argument) {
         while (at < line.length()) {
             byte next = line.at(at++);
             if (next == '"') {
                 return true;
             }
-            word.write(next == '\\' && at < line.length() ? escaped() : next);
+            argument.write(next == '\\' && at < line.length() ? escaped() : next);
         }
         return false;
     }
@@ -89,14 +89,14 @@ public final class InlineParser {
         };
     }
 
-    private boolean singleQuoted(ByteArrayOutputStream word) {
+    private boolean singleQuoted(ByteArrayOutputStream argument) {
         while (at < line.length()) {
             byte next = line.at(at++);
             if (next == '\'') {
                 return true;
             }
             boolean quote = next == '\\' && at < line.length() && line.at(at) == '\'';
-            word.write(quote ? line.at(at++) : next);
+            argument.write(quote ? line.at(at++) : next);
         }
         return false;
     }

@@ -23,7 +23,7 @@ public final class Subscriber {
     }
 
     final Output output;
-    final Supplier<Permissions> rights;
+    final Supplier<Permissions> permissions;
     final Set<Topic> topics = new LinkedHashSet<>();
     int patternCost;
     boolean isClosed;
@@ -34,9 +34,9 @@ public final class Subscriber {
     private int patterns;
     private int shardChannels;
 
-    public Subscriber(Output output, Supplier<Permissions> rights) {
+    public Subscriber(Output output, Supplier<Permissions> permissions) {
         this.output = output;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     public boolean isSubscribed() {

@@ -125,7 +125,7 @@ public final class SubscriptionCounts {
         List<Runnable> callbacks = List.copyOf(waiting);
         unshared.clear();
         waiting.clear();
-        peers.askConnected(query, _ -> callbacks.forEach(Runnable::run));
+        peers.queryConnected(query, _ -> callbacks.forEach(Runnable::run));
     }
 
     /** Returns an immutable list of the patterns to which this worker's clients subscribe. */
@@ -135,20 +135,20 @@ public final class SubscriptionCounts {
     }
 
     /** Returns how many subscriptions a message reaches. Patterns are left out while they exceed {@link #MAX_STEPS}. */
-    public long reached(Bytes channel, boolean isShard) {
+    public long countReceivers(Bytes channel, boolean isShard) {
         if (scheduler.nanos() - periodStartNanos > PERIOD_NANOS) {
             periodStartNanos = scheduler.nanos();
             steps = 0;
         }
         Topic topic = Topic.channel(channel, isShard);
-        long sum = reached(local, topic);
+        long sum = countReceivers(local, topic);
         for (Map.Entry<String, Table> worker : remote.entrySet()) {
-            sum += peers.isConnected(worker.getKey()) ? reached(worker.getValue(), topic) : 0;
+            sum += peers.isConnected(worker.getKey()) ? countReceivers(worker.getValue(), topic) : 0;
         }
         return sum;
     }
 
-    private long reached(Table table, Topic channel) {
+    private long countReceivers(Table table, Topic channel) {
         long sum = table.count(channel);
         for (Map.Entry<Topic, Integer> pattern : table.patterns.entrySet()) {
             if (channel.kind() != Topic.Kind.CHANNEL || steps > MAX_STEPS) {
@@ -166,17 +166,17 @@ public final class SubscriptionCounts {
 
     /** Replies with each channel's name and its number of subscribers in the cluster. */
     public void subscribers(List<Topic> channels, Consumer<Reply> callback) {
-        peers.askAll(
+        peers.queryAll(
                 new PeerQuery(
                         Kind.SUBSCRIBERS, channels.stream().map(Topic::encode).toList()),
-                answers -> new Reply.Array(IntStream.range(0, channels.size())
+                replies -> new Reply.Array(IntStream.range(0, channels.size())
                         .boxed()
                         .flatMap(at -> Stream.<Reply>of(
                                 new Reply.Bulk(channels.get(at).name()),
                                 new Reply.Int(local.count(channels.get(at))
-                                        + answers.stream()
-                                                .mapToLong(answer -> ((Reply.Int)
-                                                                items(answer).get(at))
+                                        + replies.stream()
+                                                .mapToLong(reply -> ((Reply.Int)
+                                                                items(reply).get(at))
                                                         .number())
                                                 .sum())))
                         .toList()),
@@ -190,20 +190,20 @@ public final class SubscriptionCounts {
             callback.accept(own);
             return;
         }
-        peers.askAll(
+        peers.queryAll(
                 new PeerQuery(Kind.TOPICS, List.of(filter.encode())),
-                answers -> {
+                replies -> {
                     SortedSet<Bytes> names = new TreeSet<>();
-                    Stream.concat(Stream.of(own), answers.stream())
-                            .flatMap(answer -> items(answer).stream())
+                    Stream.concat(Stream.of(own), replies.stream())
+                            .flatMap(reply -> items(reply).stream())
                             .forEach(name -> names.add(((Reply.Bulk) name).bytes()));
                     return summary.apply(names);
                 },
                 callback);
     }
 
-    private static List<Reply> items(Reply answer) {
-        return ((Reply.Array) answer).items();
+    private static List<Reply> items(Reply reply) {
+        return ((Reply.Array) reply).items();
     }
 
     private Reply matching(Topic filter) {

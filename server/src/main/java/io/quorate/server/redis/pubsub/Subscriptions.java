@@ -203,10 +203,10 @@ public final class Subscriptions {
     }
 
     private void checkPermissions(Subscriber subscriber) {
-        Permissions rights = subscriber.rights.get();
-        if (rights != subscriber.checked || rights == Permissions.NONE) {
-            subscriber.checked = rights;
-            if (!subscriber.topics.stream().allMatch(topic -> rights.canRead(topic.prefix()))) {
+        Permissions permissions = subscriber.permissions.get();
+        if (permissions != subscriber.checked || permissions == Permissions.NONE) {
+            subscriber.checked = permissions;
+            if (!subscriber.topics.stream().allMatch(topic -> permissions.canRead(topic.prefix()))) {
                 disconnect(subscriber, Reason.DENIED);
             }
         }

@@ -98,7 +98,7 @@ final class ClientServers {
                         switch (response) {
                             case ScanPositionClient.Result.Known(var position) ->
                                 new PositionSource.Result.Known(position);
-                            case ScanPositionClient.Result.NotReached _ -> new PositionSource.Result.NotReached();
+                            case ScanPositionClient.Result.Unreachable _ -> new PositionSource.Result.Unreachable();
                         }));
         return Optional.of(new WorkerRedis(vertx, context, service, settings, instrumentation.redis(), source));
     }

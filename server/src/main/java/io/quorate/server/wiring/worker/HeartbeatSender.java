@@ -212,18 +212,18 @@ final class HeartbeatSender {
         if (stopped) {
             return;
         }
-        if (!(reply instanceof HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.Accepted _))) {
+        if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
             loop.core().reportsLost();
             reported = Watermark.NONE;
         }
-        if (reply instanceof HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.NotReady(String reason))
+        if (reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotReady(String reason))
                 && !reason.equals(loggedReason)) {
             // A new reason may be the one that needs an operator.
             loggedReason = reason;
             warned = false;
         }
         describeFailure(reply).ifPresent(this::warnOnce);
-        if (reply instanceof HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse response)) {
+        if (reply instanceof HeartbeatClient.Reply.Responded(String controller, HeartbeatResponse response)) {
             handleAnswer(controller, response);
         }
         if (resend) {
@@ -242,15 +242,15 @@ final class HeartbeatSender {
     /** Returns the log message for a heartbeat that was neither accepted nor permanently rejected. */
     static Optional<String> describeFailure(HeartbeatClient.Reply reply) {
         return switch (reply) {
-            case HeartbeatClient.Reply.Unanswered(String detail) ->
+            case HeartbeatClient.Reply.NoResponse(String detail) ->
                 Optional.of("no controller is reachable (" + detail + "); still serving and retrying");
-            case HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.NotActive _) ->
+            case HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotActive _) ->
                 Optional.of("no controller is active; still serving and retrying. If this persists, run 'quorate"
                         + " status' to find the missing controllers.");
-            case HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse.NotReady(String reason)) ->
+            case HeartbeatClient.Reply.Responded(String controller, HeartbeatResponse.NotReady(String reason)) ->
                 Optional.of("the controller at " + controller + " has not accepted this worker yet: " + reason
                         + "; retrying");
-            case HeartbeatClient.Reply.Answered _ -> Optional.empty();
+            case HeartbeatClient.Reply.Responded _ -> Optional.empty();
         };
     }
 

@@ -44,7 +44,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public long subscribers(Bytes channel, boolean isShard) {
-        return counts.reached(channel, isShard);
+        return counts.countReceivers(channel, isShard);
     }
 
     @Override

@@ -124,7 +124,7 @@ class CommandDecoderTest {
     private static List<List<String>> words(List<Decoded> found) {
         return found.stream()
                 .map(each -> ((Decoded.Complete) each)
-                        .words().stream()
+                        .args().stream()
                                 .map(word -> new String(word.toArray(), StandardCharsets.UTF_8))
                                 .toList())
                 .toList();

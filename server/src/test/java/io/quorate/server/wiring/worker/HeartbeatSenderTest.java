@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The log messages about failed heartbeats. */
 class HeartbeatSenderTest {
     private static String logLine(HeartbeatResponse response) {
-        return HeartbeatSender.describeFailure(new Reply.Answered("http://c1:8000", response))
+        return HeartbeatSender.describeFailure(new Reply.Responded("http://c1:8000", response))
                 .orElse("none");
     }
 
@@ -20,7 +20,7 @@ class HeartbeatSenderTest {
                 .isEqualTo("the controller at http://c1:8000 has not accepted this worker yet: it is being"
                         + " registered; retrying");
         assertThat(logLine(new HeartbeatResponse.NotActive(Optional.empty()))).startsWith("no controller is active;");
-        assertThat(HeartbeatSender.describeFailure(new Reply.Unanswered("http://c1:8000: timeout")))
+        assertThat(HeartbeatSender.describeFailure(new Reply.NoResponse("http://c1:8000: timeout")))
                 .hasValueSatisfying(
                         line -> assertThat(line).startsWith("no controller is reachable (http://c1:8000: timeout)"));
     }

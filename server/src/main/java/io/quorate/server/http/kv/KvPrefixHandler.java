@@ -23,7 +23,7 @@ import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
 /** {@code /kv}: lists, counts or deletes keys by prefix across the whole cluster. */
-public final class KvCollection {
+public final class KvPrefixHandler {
     /** The maximum number of concurrent cluster-wide scans. */
     private static final int MAX_SCANS = 4;
 
@@ -36,7 +36,7 @@ public final class KvCollection {
     private final HttpSettings settings;
     private int inFlight;
 
-    public KvCollection(WorkerService service, HttpSettings settings) {
+    public KvPrefixHandler(WorkerService service, HttpSettings settings) {
         this.service = service;
         this.settings = settings;
     }

@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Runs the requests to {@code /collections/{key}} at the key's leader, and turns failures into responses. */
-final class CollectionRuns {
+final class CollectionExecutor {
 
     private final WorkerService service;
     private final HttpSettings settings;
 
-    CollectionRuns(WorkerService service, HttpSettings settings) {
+    CollectionExecutor(WorkerService service, HttpSettings settings) {
         this.service = service;
         this.settings = settings;
     }
@@ -75,9 +75,9 @@ final class CollectionRuns {
     }
 
     private static ProblemException problem(Bytes key, boolean writes, String error) {
-        String[] words = error.split(" ", 2);
-        String detail = Character.toUpperCase(words[1].charAt(0)) + words[1].substring(1) + ".";
-        return switch (words[0]) {
+        String[] codeAndMessage = error.split(" ", 2);
+        String detail = Character.toUpperCase(codeAndMessage[1].charAt(0)) + codeAndMessage[1].substring(1) + ".";
+        return switch (codeAndMessage[0]) {
             case "NOPERM" -> ProblemException.of(Problem.FORBIDDEN, "The user's roles do not permit this request.");
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
             case "WRONGTYPE" ->

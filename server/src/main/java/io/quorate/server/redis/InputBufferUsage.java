@@ -1,11 +1,11 @@
 package io.quorate.server.redis;
 
 /** Counts the bytes of partially received commands across all connections of a worker. Confined to the event loop. */
-final class ReceivedBytes {
+final class InputBufferUsage {
     private final long limit;
     private long bytes;
 
-    ReceivedBytes(long limit) {
+    InputBufferUsage(long limit) {
         this.limit = limit;
     }
 

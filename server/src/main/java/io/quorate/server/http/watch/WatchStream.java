@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * One client's watch. It long-polls the partitions and streams their changes as fast as the client reads them. The
  * response headers are sent only after every partition has reported its position, so no later write can be missed.
  */
-final class OpenWatch {
+final class WatchStream {
     /** The target size of one write to the client. */
     private static final int CHUNK_BYTES = 64 << 10;
 
@@ -40,11 +40,11 @@ final class OpenWatch {
     private final WatchScheduler scheduler;
     private final long startedNanos = System.nanoTime();
     private @Nullable ResponseStream stream;
-    private int quietTicks;
+    private int idleTicks;
     private boolean ended;
 
     /** @param timeoutMillis the request timeout, in addition to the long-poll wait */
-    OpenWatch(
+    WatchStream(
             WorkerService service,
             Exchange exchange,
             ClusterWatch watch,
@@ -127,7 +127,7 @@ final class OpenWatch {
             watch.failure().ifPresent(failure -> endWith(to, failure));
             return 0;
         }
-        quietTicks = 0;
+        idleTicks = 0;
         scheduler.written(changes);
         to.write(Bytes.wrap(chunk.toByteArray()));
         advance();
@@ -162,7 +162,7 @@ final class OpenWatch {
      * Called a few times a second to retry failed partitions and send heartbeats. An exception fails only this watch.
      */
     void tick() {
-        exchange.guarded(OpenWatch::pollOrHeartbeat).accept(this);
+        exchange.guarded(WatchStream::pollOrHeartbeat).accept(this);
     }
 
     private void pollOrHeartbeat() {
@@ -178,7 +178,7 @@ final class OpenWatch {
             return;
         }
         boolean hasExpired = (System.nanoTime() - startedNanos) / Now.NANOS_PER_MILLI >= options.durationMillis();
-        if (hasExpired || ++quietTicks >= HEARTBEAT_TICKS) {
+        if (hasExpired || ++idleTicks >= HEARTBEAT_TICKS) {
             heartbeat(to);
         }
         if (hasExpired) {
@@ -188,7 +188,7 @@ final class OpenWatch {
     }
 
     private void heartbeat(ResponseStream to) {
-        quietTicks = 0;
+        idleTicks = 0;
         to.write(options.format().heartbeat(watch.position().text(), watch.notServed()));
     }
 

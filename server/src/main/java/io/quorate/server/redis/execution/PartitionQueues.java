@@ -26,17 +26,17 @@ import java.util.function.ObjLongConsumer;
  * calls in order through retries and failovers. Calls that queue up meanwhile travel together in the next request.
  * Confined to the event loop.
  */
-public final class Lanes {
+public final class PartitionQueues {
 
     /** A request takes no further call once it has this size. */
     private static final long REQUEST_BYTES = 1 << 20;
 
     /** @param number the position among all calls of the connection */
-    private record Queued(long number, Call call, Consumer<Reply> callback) {}
+    private record QueuedCall(long number, Call call, Consumer<Reply> callback) {}
 
-    private static final class Lane {
+    private static final class PartitionQueue {
         /** The calls without a reply, including those in flight. */
-        final Deque<Queued> calls = new ArrayDeque<>();
+        final Deque<QueuedCall> calls = new ArrayDeque<>();
 
         boolean isInFlight;
     }
@@ -47,15 +47,15 @@ public final class Lanes {
     private final Runnable onReplies;
 
     /** The lanes that have calls. */
-    private final Map<Integer, Lane> lanes = new LinkedHashMap<>();
+    private final Map<Integer, PartitionQueue> queues = new LinkedHashMap<>();
 
-    private final Deque<Queued> publishing = new ArrayDeque<>();
+    private final Deque<QueuedCall> publishing = new ArrayDeque<>();
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
     private long added;
     private int inFlight;
 
     /** @param onReplies called after the callbacks of a request */
-    public Lanes(Cluster cluster, AckTracker ackTracker, int maxInFlight, Runnable onReplies) {
+    public PartitionQueues(Cluster cluster, AckTracker ackTracker, int maxInFlight, Runnable onReplies) {
         this.cluster = cluster;
         this.ackTracker = ackTracker;
         this.maxInFlight = maxInFlight;
@@ -63,8 +63,8 @@ public final class Lanes {
     }
 
     public void add(Call call, Consumer<Reply> callback) {
-        Queued queued = new Queued(++added, call, callback);
-        lanes.computeIfAbsent(call.partition(), _ -> new Lane()).calls.addLast(queued);
+        QueuedCall queued = new QueuedCall(++added, call, callback);
+        queues.computeIfAbsent(call.partition(), _ -> new PartitionQueue()).calls.addLast(queued);
         if (call.kind() == Call.Kind.PUBLISH) {
             publishing.addLast(queued);
         }
@@ -98,15 +98,15 @@ public final class Lanes {
      * @param onlyOldest whether only the connection's oldest call may be sent, because too many replies wait for it
      */
     public boolean sendNext(boolean onlyOldest) {
-        Lane next = null;
+        PartitionQueue next = null;
         long oldest = Long.MAX_VALUE;
-        if (inFlight < Math.min(maxInFlight, lanes.size())) {
-            for (Lane lane : lanes.values()) {
-                long number = lane.calls.getFirst().number();
+        if (inFlight < Math.min(maxInFlight, queues.size())) {
+            for (PartitionQueue queue : queues.values()) {
+                long number = queue.calls.getFirst().number();
                 oldest = Math.min(oldest, number);
-                if (!lane.isInFlight
+                if (!queue.isInFlight
                         && (next == null || number < next.calls.getFirst().number())) {
-                    next = lane;
+                    next = queue;
                 }
             }
         }
@@ -120,43 +120,43 @@ public final class Lanes {
     }
 
     /** A message waits for all earlier calls to other partitions, and later calls to other partitions wait for it. */
-    private boolean mustWait(Queued queued) {
+    private boolean mustWait(QueuedCall queued) {
         int partition = queued.call().partition();
         if (queued.call().kind() == Call.Kind.PUBLISH) {
-            return lanes.entrySet().stream()
-                    .anyMatch(lane -> lane.getKey() != partition
-                            && lane.getValue().calls.getFirst().number() < queued.number());
+            return queues.entrySet().stream()
+                    .anyMatch(queue -> queue.getKey() != partition
+                            && queue.getValue().calls.getFirst().number() < queued.number());
         }
-        Queued message = publishing.peekFirst();
+        QueuedCall message = publishing.peekFirst();
         return message != null
                 && message.number() < queued.number()
                 && message.call().partition() != partition;
     }
 
-    private void send(Lane lane) {
-        lane.isInFlight = true;
+    private void send(PartitionQueue queue) {
+        queue.isInFlight = true;
         inFlight++;
-        Call first = lane.calls.getFirst().call();
+        Call first = queue.calls.getFirst().call();
         if (!cluster.isUpgraded()) {
             new CompareAndSet(
                             cluster,
                             first.partition(),
                             first.unit().get(),
                             ackTracker,
-                            reply -> complete(lane, List.of(reply)))
+                            reply -> complete(queue, List.of(reply)))
                     .start();
             return;
         }
-        RunRequest request = request(lane, first);
-        cluster.run(first.caller(), request, outcome -> complete(lane, replies(request, outcome)));
+        RunRequest request = request(queue, first);
+        cluster.run(first.caller(), request, outcome -> complete(queue, replies(request, outcome)));
     }
 
-    private RunRequest request(Lane lane, Call first) {
+    private RunRequest request(PartitionQueue queue, Call first) {
         List<Unit> units = new ArrayList<>();
         List<RunRequest.Script> scripts = new ArrayList<>(0);
         boolean writes = false;
         long bytes = 0;
-        for (Queued queued : lane.calls) {
+        for (QueuedCall queued : queue.calls) {
             Call call = queued.call();
             if (!units.isEmpty()
                     && (call.database() != first.database()
@@ -216,19 +216,19 @@ public final class Lanes {
     }
 
     /** Calls without a reply stay in the lane for the next request. */
-    private void complete(Lane lane, List<Reply> replies) {
-        int partition = lane.calls.getFirst().call().partition();
+    private void complete(PartitionQueue queue, List<Reply> replies) {
+        int partition = queue.calls.getFirst().call().partition();
         for (Reply reply : replies) {
-            Queued done = lane.calls.removeFirst();
+            QueuedCall done = queue.calls.removeFirst();
             if (done.call().kind() == Call.Kind.PUBLISH) {
                 publishing.removeFirst();
             }
             done.callback().accept(reply);
         }
-        lane.isInFlight = false;
+        queue.isInFlight = false;
         inFlight--;
-        if (lane.calls.isEmpty()) {
-            lanes.remove(partition);
+        if (queue.calls.isEmpty()) {
+            queues.remove(partition);
         }
         onReplies.run();
     }
