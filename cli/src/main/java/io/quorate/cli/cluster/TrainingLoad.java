@@ -56,11 +56,7 @@ public final class TrainingLoad {
         private static String command(String... args) {
             StringBuilder text = new StringBuilder("*" + args.length + "\r\n");
             for (String arg : args) {
-                text.append('$')
-                        .append(arg.length())
-                        .append("\r\n")
-                        .append(arg)
-                        .append("\r\n");
+                text.append('$').append(arg.length()).append("\r\n").append(arg).append("\r\n");
             }
             return text.toString();
         }

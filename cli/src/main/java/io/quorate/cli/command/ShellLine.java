@@ -11,7 +11,7 @@ public final class ShellLine {
 
     private ShellLine() {}
 
-    /** Joins the words, quoting them where necessary. */
+    /** Joins the arguments, quoting them where necessary. */
     public static String of(Collection<String> args) {
         return args.stream().map(ShellLine::quoted).collect(Collectors.joining(" "));
     }

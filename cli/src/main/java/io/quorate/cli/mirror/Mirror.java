@@ -51,7 +51,7 @@ public final class Mirror {
      * The progress of a mirror.
      *
      * @param copied the writes and deletions replicated since it started
-     * @param error the error that currently blocks it; empty if there is none
+     * @param trouble the error that currently blocks it; empty if there is none
      */
     public record Status(long lagMillis, long copied, String trouble) {}
 

@@ -175,8 +175,8 @@ final class KeyCalls {
         Call.Kind kind = spec.mayWrite() ? Call.Kind.WRITE : Call.Kind.READ;
         for (Part part : parts) {
             List<Bytes> args = new ArrayList<>(List.of(arguments.at(0)));
-            part.indexes.forEach(index ->
-                    args.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
+            part.indexes.forEach(
+                    index -> args.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
             Unit unit = Unit.of(new Arguments(args));
             Call call = new Call(
                     part.partition,

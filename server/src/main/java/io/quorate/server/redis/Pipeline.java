@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pending commands of one connection. Replies are sent in request order. Commands on keys run in their partition's
- * {@linkplain PartitionQueues lane}, and an exclusive command runs alone. Confined to the event loop.
+ * {@linkplain PartitionQueues queue}, and an exclusive command runs alone. Confined to the event loop.
  */
 final class Pipeline {
 
@@ -71,7 +71,7 @@ final class Pipeline {
         this.queues = new PartitionQueues(cluster, ackTracker, limits.runningCommands(), this::advance);
     }
 
-    /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands travel together. */
+    /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
     PartitionQueues queues() {
         return queues;
     }
@@ -123,14 +123,17 @@ final class Pipeline {
         try {
             do {
                 emit();
-            } while (canStart.getAsBoolean() && (startExclusive() || queues.sendNext(heldBytes >= limits.replyBytes())));
+            } while (canStart.getAsBoolean()
+                    && (startExclusive() || queues.sendNext(heldBytes >= limits.replyBytes())));
         } finally {
             isAdvancing = false;
         }
     }
 
     private void emit() {
-        for (PendingCommand first = pending.peekFirst(); first != null && first.reply != null; first = pending.peekFirst()) {
+        for (PendingCommand first = pending.peekFirst();
+                first != null && first.reply != null;
+                first = pending.peekFirst()) {
             pending.removeFirst();
             heldBytes -= first.replyBytes;
             waitingBytes -= first.bytes;

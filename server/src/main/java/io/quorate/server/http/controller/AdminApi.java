@@ -75,6 +75,7 @@ public final class AdminApi {
     /** {@code GET /workers}. */
     public record Workers(List<Worker> workers) {}
 
+    /** {@code leads} and {@code holds} count its leaders and replicas; {@code certified} means mTLS. */
     @JsonInclude(NON_ABSENT)
     public record Worker(
             String id,
@@ -181,10 +182,11 @@ public final class AdminApi {
 
     /** {@code GET /admin/plan}. */
     public record Plan(int partitions, long bytes, long millis, List<Step> steps) {
+        /** {@code lacking} is the number of missing replicas. */
         public record Step(int partition, List<String> from, List<String> to, long bytes, String writes, int lacking) {}
     }
 
-    /** The response of {@code /admin/salvage}. */
+    /** The response of {@code /admin/salvage}. {@code gone} lists the lost workers. */
     public record Salvage(
             String lost, Optional<String> problem, List<String> gone, List<String> warnings, List<Loss> losses) {
         public record Loss(int partition, long committedIndex, List<Survivor> survivors) {}
@@ -203,7 +205,10 @@ public final class AdminApi {
     @JsonInclude(NON_ABSENT)
     public record StartBackup(String target, Optional<Integer> everySeconds, Optional<Integer> bytesPerSecond) {}
 
-    /** The request of {@code POST /admin/restore}, with either {@code page} and {@code mark}, or {@code users}. */
+    /**
+     * The request of {@code POST /admin/restore}, with either a restore point ({@code page} and {@code mark}) or {@code
+     * users}.
+     */
     @JsonInclude(NON_ABSENT)
     public record StartRestore(String target, Optional<String> page, Optional<Integer> mark, Optional<Boolean> users) {}
 
@@ -233,6 +238,7 @@ public final class AdminApi {
             String security, Map<String, List<String>> roles, Map<String, User> users, Map<String, Token> tokens) {
         public record User(List<String> roles, boolean password) {}
 
+        /** {@code ends} is the expiry time. */
         public record Token(String user, String ends) {}
     }
 

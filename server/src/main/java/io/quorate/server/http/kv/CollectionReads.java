@@ -28,12 +28,13 @@ public final class CollectionReads {
             throw ProblemException.badRequest("Invalid cursor. Read the collection again without a cursor.");
         }
         int limit = query.number("limit", 1, Elements.MAX_LIMIT, DEFAULT_LIMIT);
-        executor.run(exchange, key, false, List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)), replies -> {
-            if (replies.getFirst() instanceof Reply.Null) {
-                throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
-            }
-            respond(exchange, key, TransferCommands.page(replies.getFirst()));
-        });
+        executor.run(
+                exchange, key, false, List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)), replies -> {
+                    if (replies.getFirst() instanceof Reply.Null) {
+                        throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
+                    }
+                    respond(exchange, key, TransferCommands.page(replies.getFirst()));
+                });
     }
 
     private static void respond(Exchange exchange, Bytes key, TransferCommands.Page page) {

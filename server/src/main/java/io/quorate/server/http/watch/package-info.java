@@ -1,7 +1,7 @@
 /**
  * {@code /watch}: change streams.
  *
- * <p>{@code WatchHandler} parses the request and creates an {@code WatchStream}, which long-polls the partitions and
+ * <p>{@code WatchHandler} parses the request and creates a {@code WatchStream}, which long-polls the partitions and
  * buffers their changes. {@code WatchScheduler} shares the event loop and the buffer memory among all watches.
  */
 @NullMarked

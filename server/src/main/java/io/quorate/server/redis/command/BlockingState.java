@@ -13,7 +13,7 @@ public final class BlockingState {
     private @Nullable BlockedCommand command;
     private boolean isBlocked;
 
-    /** What the client gets if the command is unblocked before it has taken something. */
+    /** The reply if the command is unblocked before it has received an element. */
     private @Nullable Reply unblockedReply;
 
     BlockingState(ClientRegistry registry) {
@@ -40,7 +40,7 @@ public final class BlockingState {
         return isBlocked;
     }
 
-    /** Ends the wait with this reply, unless the command has just taken something; returns whether it was blocked. */
+    /** Ends the wait with this reply, unless the command has just received an element; returns whether it was blocked. */
     public boolean unblock(Reply reply) {
         if (!isBlocked || command == null) {
             return false;

@@ -33,7 +33,7 @@ public final class CommandTable {
                 || (spec.hasKeys() && !BEFORE_UPGRADE.contains(spec.name()));
     }
 
-    /** A gateway's row replaces the leader's row of the same name. */
+    /** A gateway's command replaces the leader's command of the same name. */
     private static Map<String, CommandSpec<Preparation>> byName() {
         Map<String, CommandSpec<Preparation>> byName = new TreeMap<>();
         LeaderCommands.all().forEach(spec -> byName.put(spec.name(), spec.withHandler(forwarded(spec))));

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
  * database other than 0 appears as a cluster with one partition.
  *
- * <p>Database 0 leaves out the marked databases. A leader ends a page before every marker, so only a page that starts
+ * <p>Database 0 excludes the marked databases. A leader ends a page before every marker, so only a page that starts
  * under a database's prefix can have such keys. The marker is looked up before that page is read.
  */
 final class DatabaseScans {
@@ -57,7 +57,7 @@ final class DatabaseScans {
         return Databases.prefix(database).length() + prefix.length() <= Limits.MAX_KEY_BYTES;
     }
 
-    /** The marked databases that the scans have left out so far. */
+    /** The marked databases that the scans have excluded so far. */
     SortedSet<Integer> skipped() {
         return skipped;
     }

@@ -53,7 +53,7 @@ final class InfoCommand {
         });
     }
 
-    /** Only an explicit INFO keyspace counts afresh. The cached counts are for users who may read all keys. */
+    /** Only an explicit INFO keyspace bypasses the cache. The cached counts are for users who may read all keys. */
     private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
         ClientRegistry registry = client.registry();
         Cluster cluster = client.cluster();

@@ -18,7 +18,7 @@ import java.util.function.Function;
 /**
  * Reads and sets {@code notify-keyspace-events}, which every partition stores for itself.
  *
- * <p>Partition 0 is written last and is the one that is read, so a value that CONFIG GET shows holds everywhere. Each value
+ * <p>Partition 0 is written last and is the one that is read, so a value that CONFIG GET shows is in effect in all partitions. Each value
  * has a higher version than the one that it replaces, so concurrent changes leave all partitions with the same value.
  */
 final class NotificationConfig {
@@ -40,7 +40,7 @@ final class NotificationConfig {
         this.callback = callback;
     }
 
-    /** Replies with what the function makes of the current value, or with an error. */
+    /** Replies with the function applied to the current value, or with an error. */
     void get(Function<KeyspaceEvents, Reply> reply) {
         read(current -> callback.accept(reply.apply(current)));
     }
@@ -73,7 +73,7 @@ final class NotificationConfig {
         }
     }
 
-    /** Offers a value to a partition, and passes on the value that it had; empty after a failure. */
+    /** Sends a value to a partition, and calls back with its previous value; empty after a failure. */
     private void send(int partition, KeyspaceEvents events, Consumer<Optional<KeyspaceEvents>> then) {
         var request = new RunRequest(
                 partition,

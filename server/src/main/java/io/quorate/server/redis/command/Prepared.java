@@ -31,7 +31,7 @@ public sealed interface Prepared {
     record Authentication(int protocol, Consumer<Consumer<Reply>> work) implements Prepared {}
 
     /**
-     * Needs the answers of other workers first, and then becomes an {@link Immediate} or a {@link Keyed} command. The
+     * Needs the replies of other workers first, and then becomes an {@link Immediate} or a {@link Keyed} command. The
      * connection's later commands wait for that, also inside a transaction.
      */
     record Deferred(Consumer<Consumer<Prepared>> work) implements Prepared {}

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A unit on its way to a partition's leader.
+ * A unit to be sent to a partition's leader.
  *
  * @param unit called when it is sent, because a transaction needs the results of the WATCH commands before it
  * @param scripts the scripts that it calls

@@ -54,7 +54,7 @@ final class CompareAndSet {
                 + TimeUnit.MILLISECONDS.toNanos(cluster.settings().commandTimeoutMillis());
     }
 
-    /** Every leader can add to a counter, which spares busy counters the conflicts. */
+    /** Increments use the atomic add that every leader supports, which avoids conflicts on hot counters. */
     void start() {
         Optional<Long> amount =
                 unit.isTransaction() ? Optional.empty() : amount(unit.commands().getFirst());

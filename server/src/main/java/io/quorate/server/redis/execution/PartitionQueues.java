@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Sends one connection's calls to their leaders. Each partition has a lane with one request in flight, which keeps the
- * calls in order through retries and failovers. Calls that queue up meanwhile travel together in the next request.
+ * Sends one connection's calls to their leaders. Each partition has a queue with one request in flight, which keeps the
+ * calls in order through retries and failovers. Calls that arrive meanwhile are batched in the next request.
  * Confined to the event loop.
  */
 public final class PartitionQueues {
@@ -46,7 +46,7 @@ public final class PartitionQueues {
     private final int maxInFlight;
     private final Runnable onReplies;
 
-    /** The lanes that have calls. */
+    /** The queues that have calls. */
     private final Map<Integer, PartitionQueue> queues = new LinkedHashMap<>();
 
     private final Deque<QueuedCall> publishing = new ArrayDeque<>();
@@ -64,7 +64,9 @@ public final class PartitionQueues {
 
     public void add(Call call, Consumer<Reply> callback) {
         QueuedCall queued = new QueuedCall(++added, call, callback);
-        queues.computeIfAbsent(call.partition(), _ -> new PartitionQueue()).calls.addLast(queued);
+        queues.computeIfAbsent(call.partition(), _ -> new PartitionQueue())
+                .calls
+                .addLast(queued);
         if (call.kind() == Call.Kind.PUBLISH) {
             publishing.addLast(queued);
         }
@@ -93,7 +95,7 @@ public final class PartitionQueues {
     }
 
     /**
-     * Sends a request in the idle lane with the oldest call; returns whether there was one.
+     * Sends a request in the idle queue with the oldest call; returns whether there was one.
      *
      * @param onlyOldest whether only the connection's oldest call may be sent, because too many replies wait for it
      */
@@ -215,7 +217,7 @@ public final class PartitionQueues {
         };
     }
 
-    /** Calls without a reply stay in the lane for the next request. */
+    /** Calls without a reply stay in the queue for the next request. */
     private void complete(PartitionQueue queue, List<Reply> replies) {
         int partition = queue.calls.getFirst().call().partition();
         for (Reply reply : replies) {

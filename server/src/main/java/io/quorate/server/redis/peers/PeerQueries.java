@@ -26,7 +26,7 @@ import java.util.function.Function;
  * Confined to the event loop.
  */
 public final class PeerQueries {
-    /** How long a query waits for its answers. */
+    /** How long a query waits for its replies. */
     public static final long TIMEOUT_MILLIS = 1_000;
 
     /** How long {@link #queryAll} tries. This outlasts a failover, and the keepalive timeout of a link to a lost machine. */
@@ -34,7 +34,7 @@ public final class PeerQueries {
 
     private static final long RETRY_MILLIS = 200;
 
-    /** Further queries are not sent, and complete without answers. */
+    /** Further queries are not sent, and complete without replies. */
     static final int MAX_PENDING = 16_384;
 
     /** The worker's view of the cluster, and its links. */
@@ -64,7 +64,7 @@ public final class PeerQueries {
     private final Map<Long, Pending> pending = new HashMap<>();
     private final Set<String> connected = new TreeSet<>();
 
-    /** The workers that have let a query time out. No query waits for them until they answer again. */
+    /** The workers that did not reply to a query in time. No query waits for them until they answer again. */
     private final Set<String> unresponsive = new TreeSet<>();
 
     /** The workers for which a call of {@link #onMissed} is scheduled. */
@@ -101,12 +101,12 @@ public final class PeerQueries {
         return network.map().workers().containsKey(worker);
     }
 
-    /** Sends the query to one worker, and ignores its answer. */
+    /** Sends the query to one worker, and ignores its reply. */
     public void sendOneWay(String worker, PeerQuery query) {
         send(worker, new Message.Query(++lastId, query));
     }
 
-    /** Sends the query to the connected workers, and ignores their answers. */
+    /** Sends the query to the connected workers, and ignores their replies. */
     public void broadcast(PeerQuery query) {
         connected.forEach(worker -> sendOneWay(worker, query));
     }
@@ -136,15 +136,15 @@ public final class PeerQueries {
         }
     }
 
-    /** Calls back with the answers that arrive in time, by worker. */
+    /** Calls back with the replies that arrive in time, by worker. */
     public void queryConnected(PeerQuery query, Consumer<SortedMap<String, Reply>> callback) {
         SortedMap<String, Reply> replies = new TreeMap<>();
         fanOut(connected, query, replies, () -> callback.accept(replies));
     }
 
     /**
-     * Calls back with the combined answers of all other workers that are running, or with an error that names a worker that
-     * did not answer. A worker is taken to be down if it cannot be connected to and leads no partition.
+     * Calls back with the combined replies of all other workers that are running, or with an error that names a worker that
+     * did not answer. A worker is considered down if it cannot be connected to and leads no partition.
      */
     public void queryAll(PeerQuery query, Function<Collection<Reply>, Reply> combine, Consumer<Reply> callback) {
         long deadlineNanos = scheduler.nanos() + ALL_TIMEOUT_MILLIS * Now.NANOS_PER_MILLI;

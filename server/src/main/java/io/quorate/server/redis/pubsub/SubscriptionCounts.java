@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers of subscribers in the cluster. A leader must answer PUBLISH at once, so each worker sends its counts to the
- * others whenever they change. PUBSUB asks the workers instead, and is exact. Confined to the event loop.
+ * others whenever they change. PUBSUB queries the workers instead, and is exact. Confined to the event loop.
  */
 public final class SubscriptionCounts {
     /**
