@@ -118,7 +118,7 @@ final class RunBackup {
     /** Restores random restore points, each into a new cluster, and adds the restored keys to the history as reads. */
     BackupReport restore(HistoryRecorder recorder, List<String> keys, Consumer<String> events) {
         LogSetup.select("text", "error");
-        Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
+        Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.CHECKSUMS);
         RestorePoints points = new RestorePoints(catalog);
         catalog.lost().forEach(violations::violation);
         List<RestorePoints.Span> spans = points.spans();

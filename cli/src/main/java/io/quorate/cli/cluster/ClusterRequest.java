@@ -42,7 +42,7 @@ public record ClusterRequest(
                 settings.number(Setting.PARTITIONS),
                 settings.number(Setting.REPLICAS),
                 settings.number(Setting.WRITE_QUORUM),
-                settings.word(Setting.STORAGE),
+                settings.lowerCase(Setting.STORAGE),
                 false,
                 explicitSettings(),
                 secure));

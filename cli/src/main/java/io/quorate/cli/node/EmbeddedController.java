@@ -25,7 +25,7 @@ public final class EmbeddedController implements Node {
         this.options = options;
         this.listener = listener;
         this.restart = DiskFullRestart.on(options.dataDir());
-        options.encryption().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
+        options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
         telemetry.open(this::isOpen);
     }
 

@@ -37,7 +37,7 @@ public final class EmbeddedWorker implements Node {
         this.listener = listener;
         this.restart = DiskFullRestart.on(options.dataDir());
         WorkerMeters.bind(telemetry.registry(), this::stats);
-        options.encryption().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
+        options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
         telemetry.open(this::isOpen);
     }
 

@@ -72,7 +72,7 @@ public final class NodeOptions {
                 redisPort(settings.given(Setting.REDIS_PORT), port),
                 advertisedHttp(),
                 advertisedPeer(peerPort(port)),
-                StorageKind.valueOf(settings.word(Setting.STORAGE).toUpperCase(Locale.ROOT)),
+                StorageKind.valueOf(settings.lowerCase(Setting.STORAGE).toUpperCase(Locale.ROOT)),
                 MemoryBudget.inThisProcess(workersInProcess, settings.bytes(Setting.MEMORY)),
                 allowedHosts(),
                 encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
@@ -109,7 +109,7 @@ public final class NodeOptions {
     }
 
     private AuditLog.Scope audit() {
-        return AuditLog.Scope.valueOf(settings.word(Setting.AUDIT).toUpperCase(Locale.ROOT));
+        return AuditLog.Scope.valueOf(settings.lowerCase(Setting.AUDIT).toUpperCase(Locale.ROOT));
     }
 
     /**

@@ -40,10 +40,10 @@ class NodeOptionsTest {
 
     @Test
     void flushIsDisabledByDefault() throws Exception {
-        assertThat(worker(Map.of()).settings().isYes(Setting.ALLOW_FLUSH)).isFalse();
-        assertThat(worker(Map.of("STRICT_MULTIKEY", "yes")).settings().isYes(Setting.ALLOW_FLUSH))
+        assertThat(worker(Map.of()).settings().isTrue(Setting.ALLOW_FLUSH)).isFalse();
+        assertThat(worker(Map.of("STRICT_MULTIKEY", "yes")).settings().isTrue(Setting.ALLOW_FLUSH))
                 .isFalse();
-        assertThat(worker(Map.of("ALLOW_FLUSH", "yes")).settings().isYes(Setting.ALLOW_FLUSH))
+        assertThat(worker(Map.of("ALLOW_FLUSH", "yes")).settings().isTrue(Setting.ALLOW_FLUSH))
                 .isTrue();
     }
 

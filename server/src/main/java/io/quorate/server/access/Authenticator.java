@@ -37,7 +37,7 @@ public final class Authenticator implements AccessService {
     private static final String DEFAULT_USER = "default";
 
     private final Authorizer access = new Authorizer();
-    private final PasswordVerifier checks;
+    private final PasswordVerifier passwords;
     private final AuditLog audit;
     private final LongSupplier millis;
     private final String host;
@@ -48,8 +48,8 @@ public final class Authenticator implements AccessService {
     public static Authenticator on(Vertx vertx, Context loop, AuditLog audit, String host) {
         return new Authenticator(
                 new PasswordVerifier(
-                        step -> loop.runOnContext(_ -> step.run()),
-                        (pauseMillis, step) -> vertx.setTimer(pauseMillis, _ -> step.run()),
+                        task -> loop.runOnContext(_ -> task.run()),
+                        (delayMillis, task) -> vertx.setTimer(delayMillis, _ -> task.run()),
                         System::nanoTime),
                 audit,
                 System::currentTimeMillis,
@@ -57,8 +57,8 @@ public final class Authenticator implements AccessService {
     }
 
     /** @param millis the wall clock, in Unix milliseconds */
-    Authenticator(PasswordVerifier checks, AuditLog audit, LongSupplier millis, String host) {
-        this.checks = checks;
+    Authenticator(PasswordVerifier passwords, AuditLog audit, LongSupplier millis, String host) {
+        this.passwords = passwords;
         this.audit = audit;
         this.millis = millis;
         this.host = host;
@@ -77,8 +77,8 @@ public final class Authenticator implements AccessService {
     }
 
     /** Records that the cached rules are current, which keeps them valid for the given time. */
-    public void renewRules(long forMillis) {
-        validUntilMillis = millis.getAsLong() + forMillis;
+    public void renewRules(long ttlMillis) {
+        validUntilMillis = millis.getAsLong() + ttlMillis;
         warnIfOpen();
     }
 
@@ -191,7 +191,7 @@ public final class Authenticator implements AccessService {
         String hash = Optional.ofNullable(rules.users().get(credentials.user()))
                 .map(User::password)
                 .orElse("");
-        checks.check(
+        passwords.check(
                 credentials,
                 hash,
                 source,

@@ -33,7 +33,7 @@ public final class PasswordVerifier {
     }
 
     interface Timer {
-        void after(long millis, Runnable step);
+        void after(long millis, Runnable task);
     }
 
     /** The maximum number of pending attempts per client address. */

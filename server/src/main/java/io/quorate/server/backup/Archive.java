@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 public final class Archive {
     static final String LABELS = "cluster";
     static final String CATALOG = "catalog";
-    static final String COPIES = "copies";
+    static final String FULL_BACKUPS = "copies";
     static final String INCREMENTS = "increments";
 
     /** Files are read and deleted concurrently, because each may need a network round trip. */
@@ -117,7 +117,7 @@ public final class Archive {
 
     /** Claims the target for this cluster. If two clusters race, at least one sees the other and withdraws. */
     public void claim(Label label) {
-        storage.create(List.of(LABELS, CATALOG, COPIES, INCREMENTS));
+        storage.create(List.of(LABELS, CATALOG, FULL_BACKUPS, INCREMENTS));
         String own = LABELS + "/" + label.cluster();
         if (names(LABELS).isEmpty()) {
             if (!names(CATALOG).isEmpty()) {
@@ -153,7 +153,7 @@ public final class Archive {
      *
      * @param tokens the writer IDs that this cluster has used
      */
-    public Archive continuing(List<Long> tokens) {
+    public Archive checkLastWriter(List<Long> tokens) {
         long last;
         try {
             last = label().token();
@@ -207,9 +207,9 @@ public final class Archive {
 
     /** Returns the size of the stored file. */
     int write(String name, byte[] content) {
-        Bytes sealed = format.seal(name, content);
-        storage.put(name, sealed);
-        return sealed.length();
+        Bytes encoded = format.seal(name, content);
+        storage.put(name, encoded);
+        return encoded.length();
     }
 
     /**
@@ -217,9 +217,9 @@ public final class Archive {
      *
      * @param throttle called with the size of each chunk; it may block, or throw to abort the backup
      */
-    public FullCopy copy(
+    public FullCopy writeFullBackup(
             int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer throttle) {
-        String name = newName(COPIES);
+        String name = newName(FULL_BACKUPS);
         Deque<CompletableFuture<Integer>> writing = new ArrayDeque<>();
         int parts = 0;
         long bytes = 0;
@@ -316,12 +316,12 @@ public final class Archive {
     }
 
     private <T> T read(String name, Function<ByteReader, T> content) {
-        Bytes sealed = Optional.of(name)
+        Bytes encoded = Optional.of(name)
                 .filter(NAME.asMatchPredicate())
                 .flatMap(storage::get)
                 .orElseThrow(() -> new BackupException.LostFile(name, "is missing"));
         try {
-            return content.apply(new ByteReader(format.open(name, sealed)));
+            return content.apply(new ByteReader(format.open(name, encoded)));
         } catch (MalformedException e) {
             throw new BackupException.LostFile(name, "is corrupt: " + e.getMessage());
         }

@@ -28,7 +28,7 @@ public final class Catalog {
     public enum Check {
         NONE,
         EXISTS,
-        READS_BACK
+        CHECKSUMS
     }
 
     record Page(String name, CatalogPage content) {}
@@ -57,7 +57,7 @@ public final class Catalog {
                 switch (check) {
                     case NONE -> files();
                     case EXISTS -> checked(listed());
-                    case READS_BACK -> checked(Set.of());
+                    case CHECKSUMS -> checked(Set.of());
                 });
     }
 
@@ -66,7 +66,7 @@ public final class Catalog {
     }
 
     private Set<String> listed() {
-        return Stream.of(Archive.COPIES, Archive.INCREMENTS)
+        return Stream.of(Archive.FULL_BACKUPS, Archive.INCREMENTS)
                 .flatMap(directory -> archive.names(directory).stream())
                 .collect(Collectors.toSet());
     }

@@ -95,7 +95,7 @@ public final class Pruning {
 
     /** Finds the files left behind by interrupted full backups and interrupted pruning. */
     private void findOrphans(Instant before) {
-        Stream.of(Archive.COPIES, Archive.INCREMENTS)
+        Stream.of(Archive.FULL_BACKUPS, Archive.INCREMENTS)
                 .flatMap(directory -> catalog.archive.storage.list(directory).stream())
                 .map(DATED::matcher)
                 .filter(name -> name.matches() && Long.parseLong(name.group(1)) < before.toEpochMilli())

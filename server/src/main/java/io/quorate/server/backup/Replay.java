@@ -45,7 +45,7 @@ public final class Replay implements AutoCloseable {
     private static final long SORT_BYTES = 16 << 20;
 
     /** An expiry time that has passed by any clock. */
-    private static final long LONG_AGO_MILLIS = 1;
+    private static final long ALREADY_EXPIRED_MILLIS = 1;
 
     /** The last change to each key of one space, by partition and key. */
     private static final class Changes {
@@ -95,7 +95,7 @@ public final class Replay implements AutoCloseable {
 
         Record restored(Record record) {
             return isExpired(record)
-                    ? new Record(record.value(), record.revision(), 0, LONG_AGO_MILLIS, record.origin())
+                    ? new Record(record.value(), record.revision(), 0, ALREADY_EXPIRED_MILLIS, record.origin())
                     : offset.toWallTime(record);
         }
 

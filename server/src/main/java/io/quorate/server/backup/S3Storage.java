@@ -29,7 +29,7 @@ final class S3Storage implements Storage {
     private static final int ATTEMPTS = 3;
 
     /** A failed part discards the entire full backup, so it is retried for 13 to 26 seconds. */
-    private static final int COPY_ATTEMPTS = 8;
+    private static final int FULL_BACKUP_ATTEMPTS = 8;
 
     /** When each recent write finished. Shared, because a process may open one target several times. */
     private static final Map<String, Long> WRITTEN_NANOS = new ConcurrentHashMap<>();
@@ -38,7 +38,7 @@ final class S3Storage implements Storage {
     private final String prefix;
     private final Path file;
     private final S3Client retrying;
-    private final S3Client forCopies;
+    private final S3Client forFullBackups;
 
     /**
      * Writes catalog pages without retries, because a delayed attempt could overwrite a longer version of the page.
@@ -53,12 +53,12 @@ final class S3Storage implements Storage {
         this.file = file;
         S3Profile profile = new S3Profile(file);
         this.retrying = S3Clients.of(profile, ATTEMPTS);
-        this.forCopies = S3Clients.of(profile, COPY_ATTEMPTS);
+        this.forFullBackups = S3Clients.of(profile, FULL_BACKUP_ATTEMPTS);
         this.withoutRetries = S3Clients.of(profile, 1);
     }
 
     private S3Client clientFor(String name) {
-        return name.startsWith(Archive.COPIES) ? forCopies : retrying;
+        return name.startsWith(Archive.FULL_BACKUPS) ? forFullBackups : retrying;
     }
 
     @Override

@@ -46,18 +46,18 @@ public final class Spool {
     private static final class Buffer {
         final ByteWriter entries = new ByteWriter();
         final List<EntryRange> ranges = new ArrayList<>();
-        final Map<Integer, EntryRange> growing = new HashMap<>();
+        final Map<Integer, EntryRange> openRanges = new HashMap<>();
 
         void add(int partition, Entry entry) {
             entries.nonNegative(partition);
             EntryCodecV1.write(entries, entry);
             LogPosition previous = new LogPosition(entry.previousTerm(), entry.index() - 1);
-            EntryRange range = growing.get(partition);
+            EntryRange range = openRanges.get(partition);
             boolean continues = range != null && range.last().equals(previous) && previous.term() == entry.term();
             if (range != null && !continues) {
                 ranges.add(range);
             }
-            growing.put(
+            openRanges.put(
                     partition,
                     new EntryRange(partition, range != null && continues ? range.after() : previous, entry.position()));
         }
@@ -66,7 +66,7 @@ public final class Spool {
             ByteWriter all = new ByteWriter();
             BackupCodecV1.RANGES.write(
                     all,
-                    Stream.concat(ranges.stream(), growing.values().stream()).toList());
+                    Stream.concat(ranges.stream(), openRanges.values().stream()).toList());
             all.raw(entries.finish());
             return all.toArray();
         }

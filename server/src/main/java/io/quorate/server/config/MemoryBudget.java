@@ -70,7 +70,7 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes) {
     }
 
     /** Returns a warning if MEMORY does not fit into the heap. */
-    public Optional<String> shortage(int workers, long requestedBytes) {
+    public Optional<String> heapWarning(int workers, long requestedBytes) {
         long heap = heapFor(workers, (long) Math.ceil(requestedBytes / MAX_TABLE_FRACTION));
         return tableBytes >= requestedBytes
                 ? Optional.empty()

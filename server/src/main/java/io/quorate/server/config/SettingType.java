@@ -26,7 +26,7 @@ public sealed interface SettingType {
 
         @Override
         public boolean accepts(String text) {
-            return text.chars().noneMatch(letter -> Character.isISOControl(letter) || letter == '\uFFFD');
+            return text.chars().noneMatch(character -> Character.isISOControl(character) || character == '\uFFFD');
         }
     }
 
@@ -46,19 +46,19 @@ public sealed interface SettingType {
     }
 
     /** One of a fixed set of words, in any letter case. */
-    record Choice(List<String> words) implements SettingType {
+    record Choice(List<String> choices) implements SettingType {
         public Choice {
-            words = List.copyOf(words);
+            choices = List.copyOf(choices);
         }
 
         @Override
         public String expected() {
-            return "one of " + String.join(", ", words);
+            return "one of " + String.join(", ", choices);
         }
 
         @Override
         public boolean accepts(String text) {
-            return words.contains(text.toLowerCase(Locale.ROOT));
+            return choices.contains(text.toLowerCase(Locale.ROOT));
         }
     }
 
@@ -74,10 +74,10 @@ public sealed interface SettingType {
 
         @Override
         public boolean accepts(String text) {
-            return isYes(text) || NO.contains(text.toLowerCase(Locale.ROOT));
+            return isTrue(text) || NO.contains(text.toLowerCase(Locale.ROOT));
         }
 
-        static boolean isYes(String text) {
+        static boolean isTrue(String text) {
             return YES.contains(text.toLowerCase(Locale.ROOT));
         }
     }

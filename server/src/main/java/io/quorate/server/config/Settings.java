@@ -100,12 +100,12 @@ public final class Settings {
     }
 
     /** Returns the value in lower case. */
-    public String word(Setting setting) {
+    public String lowerCase(Setting setting) {
         return text(setting).toLowerCase(Locale.ROOT);
     }
 
-    public boolean isYes(Setting setting) {
-        return SettingType.Bool.isYes(text(setting));
+    public boolean isTrue(Setting setting) {
+        return SettingType.Bool.isTrue(text(setting));
     }
 
     public int number(Setting setting) {

@@ -26,7 +26,7 @@ public final class InjectedFaults {
     }
 
     /** Starts or heals a network partition between this worker and all other nodes. Clients still reach it. */
-    public static void cut(boolean isolate) {
+    public static void setPartitioned(boolean isolate) {
         partitioned = isolate;
     }
 

@@ -95,7 +95,7 @@ final class LogScan {
         for (SegmentChain.Start start : unused) {
             try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
                 long at = segment.header(0) == null ? SegmentFile.ALIGNMENT_BYTES : 0;
-                while (!segment.endsBefore(at) && segment.isBlank(at)) {
+                while (!segment.endsBefore(at) && segment.isZeroed(at)) {
                     at += SegmentFile.ALIGNMENT_BYTES;
                 }
                 if (!segment.endsBefore(at)) {

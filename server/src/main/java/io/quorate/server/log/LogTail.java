@@ -51,6 +51,6 @@ final class LogTail {
             return Math.min(header.blockBytes(), segment.sizeBytes() - offset);
         }
         boolean isStale = segment.prefix(offset) != null;
-        return isStale || segment.isBlank(offset) ? 0 : SegmentFile.ALIGNMENT_BYTES;
+        return isStale || segment.isZeroed(offset) ? 0 : SegmentFile.ALIGNMENT_BYTES;
     }
 }

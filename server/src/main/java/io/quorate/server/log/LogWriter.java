@@ -52,7 +52,7 @@ final class LogWriter {
         if (next == null) {
             return Step.IDLE;
         }
-        if (!segment.hasRoomFor(next.blockBytes()) && !roll()) {
+        if (!segment.hasSpaceFor(next.blockBytes()) && !roll()) {
             counters.starved = true;
             return Step.STARVED;
         }
@@ -71,7 +71,7 @@ final class LogWriter {
     void close() throws IOException {
         BlockBuffer last = new BlockBuffer(SegmentFile.ALIGNMENT_BYTES);
         last.reset(durableSequence + 1);
-        if (segment.hasRoomFor(last.blockBytes()) || roll()) {
+        if (segment.hasSpaceFor(last.blockBytes()) || roll()) {
             write(last);
         }
         segment.close();

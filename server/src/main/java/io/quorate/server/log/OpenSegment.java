@@ -25,7 +25,7 @@ final class OpenSegment {
         return sizeBytes;
     }
 
-    boolean hasRoomFor(int blockBytes) {
+    boolean hasSpaceFor(int blockBytes) {
         return nextOffset + blockBytes <= sizeBytes;
     }
 

@@ -75,7 +75,7 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /** Whether the 4 KiB at an offset are all zeros. */
-    boolean isBlank(long offset) throws UnreadableException {
+    boolean isZeroed(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         ByteBuffer bytes = window.bytes();
         for (int i = 0; i < SegmentFile.ALIGNMENT_BYTES; i += Long.BYTES) {

@@ -101,7 +101,7 @@ final class GroupConnector {
     }
 
     /** Whether the connection to a controller is plaintext although TLS is now required. */
-    boolean isOutdated(RaftPeerId id) {
+    boolean needsTlsUpgrade(RaftPeerId id) {
         return !tls.allowsPlaintext() && plaintextPeers.remove(id);
     }
 

@@ -240,7 +240,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
             throws IOException {
         RaftPeerId target = RaftPeerId.valueOf(header.getReplyId());
         try {
-            if (connector.isOutdated(target)) {
+            if (connector.needsTlsUpgrade(target)) {
                 getProxies().resetProxy(target);
             }
             RaftNettyServerRequestProto message =

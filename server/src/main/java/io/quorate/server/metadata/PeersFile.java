@@ -120,8 +120,8 @@ final class PeersFile {
         List<ControllerPeer> peers = new ArrayList<>();
         try {
             for (String line : lines.subList(3, lines.size() - 1)) {
-                List<String> words = List.of(line.split(" ", -1));
-                peers.add(new ControllerPeer(words.get(1), words.get(2), Integer.parseInt(words.get(3))));
+                List<String> fields = List.of(line.split(" ", -1));
+                peers.add(new ControllerPeer(fields.get(1), fields.get(2), Integer.parseInt(fields.get(3))));
             }
             return new Membership(
                     lines.get(1).substring("group ".length()), lines.get(2).substring("self ".length()), peers);

@@ -85,7 +85,7 @@ final class TornTail {
         }
         int offset = HEADER.length;
         while (isEntry(file, offset)) {
-            offset = statedEnd(file, offset);
+            offset = declaredEnd(file, offset);
         }
         if (isZero(file, offset, file.length)) {
             return file.length;
@@ -101,14 +101,14 @@ final class TornTail {
         byte[] file = Files.readAllBytes(segment);
         int end = validLength(segment, file);
         List<byte[]> entries = new ArrayList<>();
-        for (int offset = HEADER.length; offset < end && isEntry(file, offset); offset = statedEnd(file, offset)) {
-            entries.add(Arrays.copyOfRange(file, offset, statedEnd(file, offset) - CHECKSUM_BYTES));
+        for (int offset = HEADER.length; offset < end && isEntry(file, offset); offset = declaredEnd(file, offset)) {
+            entries.add(Arrays.copyOfRange(file, offset, declaredEnd(file, offset) - CHECKSUM_BYTES));
         }
         return entries;
     }
 
     private static boolean isEntry(byte[] file, int offset) {
-        int end = statedEnd(file, offset);
+        int end = declaredEnd(file, offset);
         if (end < 0 || end > file.length) {
             return false;
         }
@@ -121,7 +121,7 @@ final class TornTail {
      * Returns the offset after the entry, or -1 if no entry starts here. The entry length and the length of the body,
      * which is the last field, must agree.
      */
-    private static int statedEnd(byte[] file, int offset) {
+    private static int declaredEnd(byte[] file, int offset) {
         ByteBuffer head = ByteBuffer.wrap(file, offset, Math.min(MAX_HEAD_BYTES, file.length - offset));
         long length = varint(head);
         long end = head.position() + length;
@@ -149,7 +149,7 @@ final class TornTail {
 
     /** Whether the invalid entry is the last one and has a missing sector. */
     private static boolean isTorn(byte[] file, int offset) {
-        int end = statedEnd(file, offset);
+        int end = declaredEnd(file, offset);
         return end < 0
                 ? hasMissingSector(file, offset, offset + MAX_HEAD_BYTES) && !containsEntry(file, offset + 1)
                 : hasMissingSector(file, offset, end) && isZero(file, end, file.length);

@@ -52,9 +52,9 @@ final class IncomingLink implements PeerConnection.Listener {
         connection.close(reason);
     }
 
-    Future<Void> finish() {
+    Future<Void> closeGracefully() {
         closing = true;
-        return connection.finish();
+        return connection.closeGracefully();
     }
 
     @Override

@@ -68,8 +68,8 @@ final class IncomingLinks {
         List.copyOf(links).forEach(IncomingLink::tick);
     }
 
-    List<Future<Void>> finish() {
+    List<Future<Void>> closeGracefully() {
         closing = true;
-        return List.copyOf(links).stream().map(IncomingLink::finish).toList();
+        return List.copyOf(links).stream().map(IncomingLink::closeGracefully).toList();
     }
 }

@@ -21,14 +21,14 @@ final class MemoryTransport implements Transport {
 
     private @Nullable Receiver receiver;
 
-    /** Creates a pair of ends: this one on {@code here}, and {@link #other()} on {@code there}. */
-    MemoryTransport(Context here, Context there) {
-        this.context = here;
-        this.other = new MemoryTransport(there, this);
+    /** Creates a pair of ends: this one on {@code local}, and {@link #other()} on {@code remote}. */
+    MemoryTransport(Context local, Context remote) {
+        this.context = local;
+        this.other = new MemoryTransport(remote, this);
     }
 
-    private MemoryTransport(Context here, MemoryTransport other) {
-        this.context = here;
+    private MemoryTransport(Context local, MemoryTransport other) {
+        this.context = local;
         this.other = other;
     }
 

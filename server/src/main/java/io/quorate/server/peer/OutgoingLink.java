@@ -113,12 +113,12 @@ final class OutgoingLink {
     }
 
     /** Closes permanently after flushing the queue. */
-    Future<Void> finish() {
+    Future<Void> closeGracefully() {
         State before = state;
         state = new State.Closed();
         return switch (before) {
-            case State.Handshaking handshake -> handshake.connection().finish();
-            case State.Up up -> up.connection().finish();
+            case State.Handshaking handshake -> handshake.connection().closeGracefully();
+            case State.Up up -> up.connection().closeGracefully();
             case State.Waiting _, State.Connecting _, State.Closed _ -> Future.succeededFuture();
         };
     }
@@ -140,14 +140,14 @@ final class OutgoingLink {
         dialAfter(backoff.nextMillis());
     }
 
-    private void dialAfter(long pauseMillis) {
+    private void dialAfter(long delayMillis) {
         attempts++;
         State.Waiting waiting = new State.Waiting(attempts);
         state = waiting;
-        if (pauseMillis == 0) {
+        if (delayMillis == 0) {
             environment.context().runOnContext(_ -> dial(waiting));
         } else {
-            environment.vertx().setTimer(pauseMillis, _ -> dial(waiting));
+            environment.vertx().setTimer(delayMillis, _ -> dial(waiting));
         }
     }
 

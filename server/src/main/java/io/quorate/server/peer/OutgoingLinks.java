@@ -73,9 +73,9 @@ final class OutgoingLinks {
         List.copyOf(links.values()).forEach(OutgoingLink::tick);
     }
 
-    List<Future<Void>> finish() {
+    List<Future<Void>> closeGracefully() {
         List<Future<Void>> finished =
-                links.values().stream().map(OutgoingLink::finish).toList();
+                links.values().stream().map(OutgoingLink::closeGracefully).toList();
         links.clear();
         return finished;
     }

@@ -48,14 +48,14 @@ final class PeerConnection implements Transport.Receiver {
 
     private boolean open = true;
     private boolean established;
-    private boolean finishing;
+    private boolean draining;
     private boolean flushScheduled;
     private boolean writing;
 
     private boolean bytesReceived;
     private boolean sentSinceTick;
-    private int silentTicks;
-    private int idleTicks;
+    private int readIdleTicks;
+    private int writeIdleTicks;
     private int handshakeTicks;
 
     PeerConnection(LinkEnvironment environment, Transport transport, FrameQueue queue, Listener listener) {
@@ -122,7 +122,7 @@ final class PeerConnection implements Transport.Receiver {
     private void written() {
         writing = false;
         wake();
-        finishWhenSent();
+        closeIfDrained();
     }
 
     @Override
@@ -153,14 +153,14 @@ final class PeerConnection implements Transport.Receiver {
             tickHandshake();
             return;
         }
-        silentTicks = bytesReceived ? 0 : silentTicks + 1;
-        idleTicks = sentSinceTick ? 0 : idleTicks + 1;
+        readIdleTicks = bytesReceived ? 0 : readIdleTicks + 1;
+        writeIdleTicks = sentSinceTick ? 0 : writeIdleTicks + 1;
         bytesReceived = false;
         sentSinceTick = false;
         PeerSettings settings = environment.settings();
-        if (silentTicks >= settings.silentAfterTicks()) {
-            close("no data received for " + silentTicks * settings.tickMillis() + " ms");
-        } else if (idleTicks >= settings.pingAfterTicks() && queue.isEmpty() && !writing) {
+        if (readIdleTicks >= settings.silentAfterTicks()) {
+            close("no data received for " + readIdleTicks * settings.tickMillis() + " ms");
+        } else if (writeIdleTicks >= settings.pingAfterTicks() && queue.isEmpty() && !writing) {
             queue.offer(PING, PeerLimits.MAX_QUEUED_BYTES);
             wake();
         }
@@ -181,17 +181,17 @@ final class PeerConnection implements Transport.Receiver {
     }
 
     /** Flushes the queue within a grace period, then closes. */
-    Future<Void> finish() {
-        finishing = true;
-        finishWhenSent();
+    Future<Void> closeGracefully() {
+        draining = true;
+        closeIfDrained();
         if (open) {
             environment.vertx().setTimer(PeerLimits.CLOSE_GRACE_MILLIS, _ -> close(CLOSED_LOCALLY));
         }
         return closed.future();
     }
 
-    private void finishWhenSent() {
-        if (finishing && open && !writing && (queue.isEmpty() || !established)) {
+    private void closeIfDrained() {
+        if (draining && open && !writing && (queue.isEmpty() || !established)) {
             close(CLOSED_LOCALLY);
         }
     }

@@ -31,7 +31,7 @@ public record PeerSettings(
     private static final int MAX_BACKOFF_MILLIS = 1_000;
     private static final int TICK_MILLIS = 2_000;
     private static final int PING_AFTER_TICKS = 1;
-    private static final int SILENT_AFTER_TICKS = 3;
+    private static final int READ_TIMEOUT_TICKS = 3;
     private static final int HANDSHAKE_TICKS = 2;
 
     public PeerSettings {
@@ -69,7 +69,7 @@ public record PeerSettings(
                 MAX_BACKOFF_MILLIS,
                 TICK_MILLIS,
                 PING_AFTER_TICKS,
-                SILENT_AFTER_TICKS,
+                READ_TIMEOUT_TICKS,
                 HANDSHAKE_TICKS,
                 PeerLimits.MAX_QUEUED_BYTES);
     }

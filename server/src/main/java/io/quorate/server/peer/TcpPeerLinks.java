@@ -45,7 +45,7 @@ final class TcpPeerLinks implements PeerLinks {
         onClosed = last;
     }
 
-    void listens(NetServer listening, HostPort at) {
+    void onListening(NetServer listening, HostPort at) {
         server = Optional.of(listening);
         listeningAt = Optional.of(at);
         transports.listen(at, incoming::accept);
@@ -96,8 +96,8 @@ final class TcpPeerLinks implements PeerLinks {
         requireLoop();
         if (closed.isEmpty()) {
             listeningAt.ifPresent(transports::unlisten);
-            List<Future<Void>> connections = new ArrayList<>(outgoing.finish());
-            connections.addAll(incoming.finish());
+            List<Future<Void>> connections = new ArrayList<>(outgoing.closeGracefully());
+            connections.addAll(incoming.closeGracefully());
             closed = Optional.of(environment.onContext(Future.join(connections)
                     .transform(_ -> server.map(this::closeServer).orElse(Future.succeededFuture()))
                     .transform(_ -> transports.close())

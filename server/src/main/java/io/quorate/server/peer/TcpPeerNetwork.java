@@ -74,7 +74,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
         return environment
                 .onContext(server.listen(address.port(), address.host()))
                 .<PeerLinks>map(listening -> {
-                    links.listens(listening, new HostPort(address.host(), listening.actualPort()));
+                    links.onListening(listening, new HostPort(address.host(), listening.actualPort()));
                     return links;
                 })
                 .recover(failure -> listenFailed(links, address, failure));

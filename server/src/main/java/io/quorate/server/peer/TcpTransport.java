@@ -59,9 +59,9 @@ final class TcpTransport implements Transport {
                 case Decoded.NeedsMore _ -> {
                     return;
                 }
-                case Decoded.Bad bad -> {
+                case Decoded.Invalid invalid -> {
                     close();
-                    receiver.lost("invalid frame: " + bad.reason());
+                    receiver.lost("invalid frame: " + invalid.reason());
                 }
             }
         }

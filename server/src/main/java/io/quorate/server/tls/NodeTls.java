@@ -160,7 +160,7 @@ public final class NodeTls {
      *
      * @param rejection sent to plaintext clients, in the port's protocol, when TLS is required
      */
-    public void offer(ChannelPipeline pipeline, Bytes rejection) {
+    public void addTlsDetector(ChannelPipeline pipeline, Bytes rejection) {
         scheduleReload();
         pipeline.addFirst("tls", new TlsDetector(this, certificate.context(), rejection));
     }

@@ -35,7 +35,7 @@ public final class Scrubber {
     private final Deque<Integer> remaining = new ArrayDeque<>();
 
     /** Whether the keys of the first remaining partition need no more reading. */
-    private boolean isAtPages;
+    private boolean isScrubbingPages;
 
     private Bytes from = Bytes.EMPTY;
     private final AtomicLong bytes = new AtomicLong();
@@ -89,18 +89,18 @@ public final class Scrubber {
     private long read(int partition) {
         List<KeyedRecord> records = List.of();
         try {
-            records = isAtPages
+            records = isScrubbingPages
                     ? store.pagesFrom(partition, from, BATCH_RECORDS)
                     : store.recordsFrom(partition, from, BATCH_RECORDS);
         } catch (DamagedException damage) {
             onDamaged.accept(damage);
-            isAtPages = true;
+            isScrubbingPages = true;
         }
         if (records.isEmpty()) {
-            if (isAtPages) {
+            if (isScrubbingPages) {
                 remaining.removeFirst();
             }
-            isAtPages = !isAtPages;
+            isScrubbingPages = !isScrubbingPages;
             from = Bytes.EMPTY;
             return 0;
         }

@@ -75,14 +75,14 @@ public final class SecureLinks implements Certificates {
     }
 
     /** Enables TLS on a new HTTP connection. */
-    public void offerHttp(ChannelPipeline pipeline) {
+    public void enableHttpTls(ChannelPipeline pipeline) {
         nodeTls.ifPresent(
-                tls -> tls.offer(pipeline, Problems.rawResponse(ProblemException.badRequest(HTTP_REJECTION))));
+                tls -> tls.addTlsDetector(pipeline, Problems.rawResponse(ProblemException.badRequest(HTTP_REJECTION))));
     }
 
     /** Enables TLS on a new Redis connection. */
-    public void offerRedis(ChannelPipeline pipeline) {
-        nodeTls.ifPresent(tls -> tls.offer(pipeline, REDIS_REJECTION));
+    public void enableRedisTls(ChannelPipeline pipeline) {
+        nodeTls.ifPresent(tls -> tls.addTlsDetector(pipeline, REDIS_REJECTION));
     }
 
     /** Returns the dialer for requests to controllers. */
@@ -134,7 +134,7 @@ public final class SecureLinks implements Certificates {
     }
 
     /** Requires TLS whenever the cluster requires authentication. */
-    public void follow(AccessRules rules) {
+    public void applyAccessRules(AccessRules rules) {
         nodeTls.ifPresent(tls -> tls.require(rules.security() == Security.REQUIRED));
     }
 
@@ -181,7 +181,7 @@ public final class SecureLinks implements Certificates {
         @Override
         public void accept(ChannelPipeline pipeline) {
             if (tls.ready()) {
-                tls.offer(pipeline, Bytes.EMPTY);
+                tls.addTlsDetector(pipeline, Bytes.EMPTY);
             }
         }
 

@@ -186,7 +186,7 @@ final class BackedUpCluster {
                     .noneMatch(file -> file instanceof BackupFile.FullCopy copy && copy.partition() == partition)) {
                 var pairs = records(partition)
                         .map(each -> new KeyRecordsV1.KeyRecord(Space.KEYS, each.key(), each.record()));
-                BackupFile copy = archive.copy(
+                BackupFile copy = archive.writeFullBackup(
                         partition,
                         positions.get(partition),
                         wallMillis,

@@ -44,7 +44,7 @@ class BackupFaultsTest {
     }
 
     private Catalog verified() {
-        return new Catalog(cluster.archive, Catalog.Check.READS_BACK);
+        return new Catalog(cluster.archive, Catalog.Check.CHECKSUMS);
     }
 
     private List<RestorePoints.Span> spans() {
@@ -178,7 +178,7 @@ class BackupFaultsTest {
     }
 
     private String corruptNewestFullBackup() {
-        String name = cluster.storage.list(Archive.COPIES).getLast();
+        String name = cluster.storage.list(Archive.FULL_BACKUPS).getLast();
         cluster.storage.files.put(name, cluster.storage.get(name).orElseThrow().slice(0, 20));
         return name;
     }
@@ -235,9 +235,9 @@ class BackupFaultsTest {
     void aClonedClusterCannotWriteToATargetThatTheOriginalStillUses() {
         cluster.failover();
         List<Long> knownToTheCopy = List.of(cluster.run(2).label().token());
-        cluster.archive.continuing(knownToTheCopy);
+        cluster.archive.checkLastWriter(knownToTheCopy);
         cluster.failover();
-        assertThatThrownBy(() -> cluster.run(2).archive.continuing(knownToTheCopy))
+        assertThatThrownBy(() -> cluster.run(2).archive.checkLastWriter(knownToTheCopy))
                 .hasMessageContaining("copied data directories");
     }
 
@@ -246,14 +246,14 @@ class BackupFaultsTest {
         Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
         AtomicInteger chunks = new AtomicInteger();
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
-        assertThatThrownBy(() -> cluster.archive.copy(
+        assertThatThrownBy(() -> cluster.archive.writeFullBackup(
                         0, LogPosition.START, 0, new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}), _ -> {
                             if (chunks.incrementAndGet() == 3) {
                                 throw new BackupException("full");
                             }
                         }))
                 .hasMessage("full");
-        assertThat(cluster.storage.list(Archive.COPIES)).isEmpty();
+        assertThat(cluster.storage.list(Archive.FULL_BACKUPS)).isEmpty();
     }
 
     @Test

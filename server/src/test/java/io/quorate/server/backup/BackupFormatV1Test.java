@@ -24,7 +24,7 @@ class BackupFormatV1Test {
     void aVersionOneBackupStaysRestorable() {
         Archive archive = Archive.at(
                 STORED.toString(), new BackupSecrets(Optional.of(STORED.resolve("key.txt")), Optional.empty()));
-        Catalog catalog = new Catalog(archive, Catalog.Check.READS_BACK);
+        Catalog catalog = new Catalog(archive, Catalog.Check.CHECKSUMS);
         RestorePoints.Span span = new RestorePoints(catalog).spans().getFirst();
         assertThat(catalog.lost()).isEmpty();
         assertThat(restored(catalog, span.first())).containsExactly("a=1", "b=2");

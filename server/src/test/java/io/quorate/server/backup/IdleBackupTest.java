@@ -20,7 +20,7 @@ class IdleBackupTest {
     }
 
     private RestorePoints restorePoints() {
-        return new RestorePoints(new Catalog(cluster.archive, Catalog.Check.READS_BACK));
+        return new RestorePoints(new Catalog(cluster.archive, Catalog.Check.CHECKSUMS));
     }
 
     private RestorePoint at(long wallMillis) {

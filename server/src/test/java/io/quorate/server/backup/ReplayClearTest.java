@@ -58,7 +58,7 @@ class ReplayClearTest {
         var records = Stream.of("a1", "b1", "c1")
                 .map(key -> new KeyRecordsV1.KeyRecord(
                         Space.KEYS, Bytes.utf8(key), put(key, 1).record()));
-        BackupFile copy = archive.copy(
+        BackupFile copy = archive.writeFullBackup(
                 0, new LogPosition(1, 1), 0, new ChunkedSnapshotSource(records.iterator(), 0, () -> {}), _ -> {});
         Spool spool = new Spool(directory, BackupSecrets.NONE, Long.MAX_VALUE, 0);
         for (int i = 0; i < LATER.size(); i++) {
@@ -70,7 +70,7 @@ class ReplayClearTest {
         var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label).add(new CatalogPage(List.of(copy, increment), List.of(pointAt(7))), label);
-        catalog = new Catalog(archive, Catalog.Check.READS_BACK);
+        catalog = new Catalog(archive, Catalog.Check.CHECKSUMS);
     }
 
     private List<String> keysAt(long index, String prefix) {

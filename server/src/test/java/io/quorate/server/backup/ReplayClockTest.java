@@ -43,7 +43,7 @@ class ReplayClockTest {
         Record record = new Record(Value.json("1"), new Revision(1, 1), LOG_TIME, LOG_TIME + TTL, "");
         var records = List.of(new KeyRecordsV1.KeyRecord(Space.KEYS, KEY, record));
         var source = new ChunkedSnapshotSource(records.iterator(), 0, () -> {});
-        BackupFile copy = archive.copy(0, new LogPosition(1, 1), LOG_TIME, source, _ -> {})
+        BackupFile copy = archive.writeFullBackup(0, new LogPosition(1, 1), LOG_TIME, source, _ -> {})
                 .with(atCopy);
         Spool spool = new Spool(directory, BackupSecrets.NONE, Long.MAX_VALUE, 0);
         spool.add(0, new Entry(1, 2, 1, LOG_TIME, later, 1, List.of(new Change.Time())));
@@ -54,7 +54,7 @@ class ReplayClockTest {
         archive.claim(label);
         new CatalogWriter(archive, label)
                 .add(new CatalogPage(List.of(copy, increment), List.of(restorePointAt(1), restorePointAt(2))), label);
-        return new Catalog(archive, Catalog.Check.READS_BACK);
+        return new Catalog(archive, Catalog.Check.CHECKSUMS);
     }
 
     private static void assertReplayedAt(Catalog catalog, long index, long wallMillis) {

@@ -149,7 +149,7 @@ class ReplayCollectionsTest {
         for (Partition partition : partitions) {
             var records = new ChunkedSnapshotSource(
                     partition.states.get(fullIndex - 1).iterator(), 0, () -> {});
-            files.add(archive.copy(partition.number, new LogPosition(1, fullIndex), fullIndex, records, _ -> {}));
+            files.add(archive.writeFullBackup(partition.number, new LogPosition(1, fullIndex), fullIndex, records, _ -> {}));
             partition.log.forEach(entry -> spool.add(partition.number, entry));
         }
         spool.flush();
@@ -157,7 +157,7 @@ class ReplayCollectionsTest {
         var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label).add(new CatalogPage(files, List.of(last())), label);
-        return new Catalog(archive, Catalog.Check.READS_BACK);
+        return new Catalog(archive, Catalog.Check.CHECKSUMS);
     }
 
     @Test

@@ -27,7 +27,7 @@ class MemoryBudgetTest {
 
         assertThat(share.tableBytes()).isEqualTo(MEMORY);
         assertThat(share.storeBytes()).isEqualTo(96 * MEBI);
-        assertThat(share.shortage(4, MEMORY)).isEmpty();
+        assertThat(share.heapWarning(4, MEMORY)).isEmpty();
     }
 
     @Test
@@ -35,10 +35,10 @@ class MemoryBudgetTest {
         MemoryBudget share = MemoryBudget.of(512 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI);
 
         assertThat(share.tableBytes()).isEqualTo(145 * MEBI);
-        assertThat(share.shortage(1, 1_024 * MEBI))
+        assertThat(share.heapWarning(1, 1_024 * MEBI))
                 .contains("MEMORY is 1024 MiB, but the JVM heap limits it to 145 MiB. To use the full amount, set"
                         + " QUORATE_JAVA_OPTS=-Xmx3325m.");
-        assertThat(MemoryBudget.of(3_325 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI).shortage(1, 1_024 * MEBI))
+        assertThat(MemoryBudget.of(3_325 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI).heapWarning(1, 1_024 * MEBI))
                 .isEmpty();
     }
 

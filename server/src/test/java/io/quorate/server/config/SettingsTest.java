@@ -164,7 +164,7 @@ class SettingsTest {
     })
     void booleansHaveSeveralSpellings(String written, boolean yes) throws Exception {
         Settings settings = Settings.of(Role.WORKER, Map.of(), Map.of("ALLOW_FLUSH", written), PropertiesFile.NONE);
-        assertThat(settings.isYes(Setting.ALLOW_FLUSH)).isEqualTo(yes);
+        assertThat(settings.isTrue(Setting.ALLOW_FLUSH)).isEqualTo(yes);
     }
 
     @ParameterizedTest
@@ -182,7 +182,7 @@ class SettingsTest {
 
         PropertiesFile read = PropertiesFile.read(file);
 
-        assertThat(Settings.of(Role.WORKER, Map.of(), Map.of(), read).word(Setting.STORAGE))
+        assertThat(Settings.of(Role.WORKER, Map.of(), Map.of(), read).lowerCase(Setting.STORAGE))
                 .isEqualTo("json");
         assertThat(Settings.of(Role.CONTROLLER, Map.of(), Map.of(), read).millis(Setting.CHECK_INTERVAL))
                 .isEqualTo(500);

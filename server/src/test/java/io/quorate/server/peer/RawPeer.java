@@ -87,7 +87,7 @@ final class RawPeer implements AutoCloseable {
                 case Decoded.Complete complete -> {
                     return complete.frame();
                 }
-                case Decoded.Bad bad -> throw new AssertionError(bad.reason());
+                case Decoded.Invalid invalid -> throw new AssertionError(invalid.reason());
                 case Decoded.NeedsMore _ -> decoder.add(Buffer.buffer(read()));
             }
         }

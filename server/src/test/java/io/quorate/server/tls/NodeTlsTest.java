@@ -63,7 +63,7 @@ class NodeTlsTest {
 
     private int echo(NodeTls encryption) {
         NetServer server = vertx.createNetServer().connectHandler(socket -> {
-            encryption.offer(
+            encryption.addTlsDetector(
                     ((NetSocketInternal) socket).channelHandlerContext().pipeline(), Bytes.utf8("TLS!"));
             socket.handler(socket::write);
         });

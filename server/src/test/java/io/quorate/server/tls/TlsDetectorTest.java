@@ -46,7 +46,7 @@ class TlsDetectorTest {
         logger.addAppender(log);
         log.start();
         int port = vertx.createNetServer()
-                .connectHandler(socket -> encryption.offer(
+                .connectHandler(socket -> encryption.addTlsDetector(
                         ((NetSocketInternal) socket).channelHandlerContext().pipeline(), Bytes.utf8("TLS!")))
                 .listen(0, "127.0.0.1")
                 .await()

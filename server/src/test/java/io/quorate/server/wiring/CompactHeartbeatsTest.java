@@ -141,8 +141,8 @@ class CompactHeartbeatsTest {
         requestAnswered(1);
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
 
-        assertThat(worker.isLost(999 * Now.NANOS_PER_MILLI)).isFalse();
-        assertThat(worker.isLost(1_000 * Now.NANOS_PER_MILLI)).isTrue();
+        assertThat(worker.hasTimedOut(999 * Now.NANOS_PER_MILLI)).isFalse();
+        assertThat(worker.hasTimedOut(1_000 * Now.NANOS_PER_MILLI)).isTrue();
         assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
     }
 

@@ -64,7 +64,7 @@ class SecureLinksTest {
 
     private int process(SecureLinks links, Function<ChannelPipeline, String> response) {
         HttpServer server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
-                .connectionHandler(connection -> links.offerHttp(((HttpServerConnection) connection)
+                .connectionHandler(connection -> links.enableHttpTls(((HttpServerConnection) connection)
                         .channelHandlerContext()
                         .pipeline()))
                 .requestHandler(request -> request.response()

@@ -100,7 +100,7 @@ abstract class BackupTargetCommands implements Callable<Integer> {
         @Override
         public Integer call() throws CommandFailedException, InvalidSettingsException {
             LogSetup.select("text", "error");
-            Catalog catalog = secrets.open(target, Catalog.Check.READS_BACK);
+            Catalog catalog = secrets.open(target, Catalog.Check.CHECKSUMS);
             RestorePoints.Restorable newest = show(catalog).at(Optional.empty(), OptionalInt.empty());
             if (drill) {
                 try (RestoreDrill restored =

@@ -18,7 +18,7 @@ final class HostEnvironment {
     static void warnIfLowMemory(Settings settings, MemoryBudget budget, int workersPerProcess, Output output) {
         long requestedBytes = settings.bytes(Setting.MEMORY);
         if (settings.isGiven(Setting.MEMORY) || budget.tableBytes() < requestedBytes / 2) {
-            budget.shortage(workersPerProcess, requestedBytes).ifPresent(output::note);
+            budget.heapWarning(workersPerProcess, requestedBytes).ifPresent(output::note);
         }
     }
 }

@@ -60,10 +60,10 @@ public final class SettingFlags {
 
     /** Must be called before anything is logged. */
     static void configureLogging(Settings settings) {
-        LogSetup.select(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL));
+        LogSetup.select(settings.lowerCase(Setting.LOG_FORMAT), settings.lowerCase(Setting.LOG_LEVEL));
     }
 
     static void configureLogging(Settings settings, Path file) {
-        LogSetup.selectWithFile(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL), file);
+        LogSetup.selectWithFile(settings.lowerCase(Setting.LOG_FORMAT), settings.lowerCase(Setting.LOG_LEVEL), file);
     }
 }

@@ -64,7 +64,7 @@ public final class TestHost implements Callable<Integer> {
                 start(new EmbeddedController(
                         vertx, options(Role.CONTROLLER, args).controller(), listener));
             case "ahead" -> InjectedFaults.advanceClocks(Long.parseLong(args.get(1)));
-            case "cut" -> InjectedFaults.cut(Boolean.parseBoolean(args.get(1)));
+            case "cut" -> InjectedFaults.setPartitioned(Boolean.parseBoolean(args.get(1)));
             case "end" -> stop();
             default ->
                 throw new InvalidSettingsException("quorate-test and the Quorate runtime have different versions.");
@@ -83,7 +83,7 @@ public final class TestHost implements Callable<Integer> {
             node.stop();
         }
         node = null;
-        InjectedFaults.cut(false);
+        InjectedFaults.setPartitioned(false);
     }
 
     private static NodeOptions options(Role role, List<String> args) throws InvalidSettingsException {

@@ -41,7 +41,7 @@ class RestoreDrillTest implements RunningCluster.Events {
     @Test
     void theRestoredClusterRejectsOtherClients() throws Exception {
         String target = backupUnderAFastClock();
-        Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
+        Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.CHECKSUMS);
         RestorePoints.Restorable newest = new RestorePoints(catalog).at(Optional.empty(), OptionalInt.empty());
 
         try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, newest)) {

@@ -17,7 +17,7 @@ public final class FrameDecoder {
 
         record NeedsMore() implements Decoded {}
 
-        record Bad(String reason) implements Decoded {}
+        record Invalid(String reason) implements Decoded {}
     }
 
     private static final Decoded NEEDS_MORE = new Decoded.NeedsMore();
@@ -27,7 +27,7 @@ public final class FrameDecoder {
     private int headerFilled;
     private byte[] payload = NONE;
     private int payloadFilled;
-    private Optional<Decoded> bad = Optional.empty();
+    private Optional<Decoded> invalid = Optional.empty();
 
     private Buffer chunk = Buffer.buffer();
     private int position;
@@ -47,7 +47,7 @@ public final class FrameDecoder {
 
     /** Adds received bytes. The previous chunk must have been consumed. */
     public void add(Buffer next) {
-        if (position < chunk.length() && bad.isEmpty()) {
+        if (position < chunk.length() && invalid.isEmpty()) {
             throw new IllegalStateException("The previous chunk has unread bytes");
         }
         chunk = next;
@@ -55,17 +55,17 @@ public final class FrameDecoder {
     }
 
     public Decoded next() {
-        if (bad.isPresent()) {
-            return bad.get();
+        if (invalid.isPresent()) {
+            return invalid.get();
         }
         if (headerFilled < header.length) {
             headerFilled += copyInto(header, headerFilled);
             if (headerFilled < header.length) {
                 return NEEDS_MORE;
             }
-            bad = headerError();
-            if (bad.isPresent()) {
-                return bad.get();
+            invalid = headerError();
+            if (invalid.isPresent()) {
+                return invalid.get();
             }
             payload = new byte[length()];
             payloadFilled = 0;
@@ -85,8 +85,8 @@ public final class FrameDecoder {
 
     private Decoded finish() {
         if (FrameCodec.checksum(header, payload) != ByteBuffer.wrap(header).getInt(FrameCodec.CHECKSUM_OFFSET)) {
-            Decoded error = new Decoded.Bad("checksum mismatch");
-            bad = Optional.of(error);
+            Decoded error = new Decoded.Invalid("checksum mismatch");
+            invalid = Optional.of(error);
             return error;
         }
         Frame frame = new Frame(kind().orElseThrow(), Bytes.wrap(payload));
@@ -99,15 +99,15 @@ public final class FrameDecoder {
     private Optional<Decoded> headerError() {
         int length = length();
         if (length < 0 || length > maxPayloadBytes) {
-            return Optional.of(new Decoded.Bad("length of " + Integer.toUnsignedString(length)
+            return Optional.of(new Decoded.Invalid("length of " + Integer.toUnsignedString(length)
                     + " bytes exceeds the limit of " + maxPayloadBytes));
         }
         if (kind().isEmpty()) {
-            return Optional.of(new Decoded.Bad("unknown kind " + unsigned(FrameCodec.KIND_OFFSET)));
+            return Optional.of(new Decoded.Invalid("unknown kind " + unsigned(FrameCodec.KIND_OFFSET)));
         }
         if (unsigned(FrameCodec.VERSION_OFFSET) != version) {
             return Optional.of(
-                    new Decoded.Bad("version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + version));
+                    new Decoded.Invalid("version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + version));
         }
         return Optional.empty();
     }

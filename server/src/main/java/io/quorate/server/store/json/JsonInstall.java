@@ -67,23 +67,23 @@ final class JsonInstall {
 
     /** Deletes obsolete key files, then replaces the key journal. */
     private void finishKeys() throws IOException {
-        Path replacing = directory.resolve(KEYS);
-        if (Files.exists(replacing)) {
+        Path replacement = directory.resolve(KEYS);
+        if (Files.exists(replacement)) {
             NavigableSet<Bytes> removed = layout.journal(partition).read();
             removed.removeAll(new KeyJournal(directory, KEYS).read());
             for (Bytes key : removed) {
                 Files.deleteIfExists(layout.root().resolve(JsonNames.of(key)));
             }
             DurableFiles.syncDirectory(layout.root());
-            DurableFiles.move(replacing, layout.journals().resolve(Integer.toString(partition)));
+            DurableFiles.move(replacement, layout.journals().resolve(Integer.toString(partition)));
             DurableFiles.syncDirectory(layout.journals());
         }
     }
 
     private void finishIdempotency() throws IOException {
-        Path replacing = directory.resolve(IDEMPOTENCY);
-        if (Files.exists(replacing)) {
-            DurableFiles.move(replacing, layout.idempotency().resolve(Integer.toString(partition)));
+        Path replacement = directory.resolve(IDEMPOTENCY);
+        if (Files.exists(replacement)) {
+            DurableFiles.move(replacement, layout.idempotency().resolve(Integer.toString(partition)));
             DurableFiles.syncDirectory(layout.idempotency());
         }
     }

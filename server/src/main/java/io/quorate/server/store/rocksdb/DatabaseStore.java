@@ -248,21 +248,21 @@ final class DatabaseStore implements KeyValueStore {
 
     private long digest(int partition, int keyGeneration) {
         ContentDigest digest = new ContentDigest();
-        Snapshot view = database.openView();
+        Snapshot snapshot = database.acquireSnapshot();
         try {
             for (Space space : Space.values()) {
-                add(digest, space, partition, DataKeys.generation(space, keyGeneration), view);
+                add(digest, space, partition, DataKeys.generation(space, keyGeneration), snapshot);
             }
         } finally {
-            database.closeView(view);
+            database.releaseSnapshot(snapshot);
         }
         return digest.value();
     }
 
-    private void add(ContentDigest digest, Space space, int partition, int keyGeneration, Snapshot view) {
+    private void add(ContentDigest digest, Space space, int partition, int keyGeneration, Snapshot snapshot) {
         byte[] from = DataKeys.begin(partition, keyGeneration);
         byte[] end = DataKeys.end(partition, keyGeneration);
-        try (RocksCursor cursor = database.cursor(RocksFamily.of(space), from, end, view)) {
+        try (RocksCursor cursor = database.cursor(RocksFamily.of(space), from, end, snapshot)) {
             for (; cursor.valid(); cursor.next()) {
                 ByteBuffer key = ByteBuffer.wrap(cursor.key()).position(DataKeys.PREFIX_BYTES);
                 digest.add(space, key, ByteBuffer.wrap(cursor.value()));
@@ -323,7 +323,7 @@ final class DatabaseStore implements KeyValueStore {
     /** Sums a RocksDB property over all column families. */
     long property(String property) {
         try (var _ = database.enter()) {
-            return database.sumOfFamilies(property);
+            return database.aggregatedProperty(property);
         }
     }
 

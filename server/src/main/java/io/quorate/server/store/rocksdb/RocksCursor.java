@@ -25,7 +25,7 @@ final class RocksCursor implements AutoCloseable {
             ColumnFamilyHandle family,
             byte[] from,
             byte[] end,
-            @Nullable Snapshot view) {
+            @Nullable Snapshot snapshot) {
         this.database = database;
         this.from = from;
         this.end = new Slice(end);
@@ -34,8 +34,8 @@ final class RocksCursor implements AutoCloseable {
                 .setIterateUpperBound(this.end)
                 .setFillCache(false)
                 .setReadaheadSize(READ_AHEAD_BYTES);
-        if (view != null) {
-            options.setSnapshot(view);
+        if (snapshot != null) {
+            options.setSnapshot(snapshot);
         }
         this.iterator = db.newIterator(family, options);
         iterator.seek(from);

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Owns the native handles of one RocksDB database.
  *
- * <p>Thread-safe. Callers must hold a permit from {@link #enter}, except for {@link #closeView} and {@link #close}.
+ * <p>Thread-safe. Callers must hold a permit from {@link #enter}, except for {@link #releaseSnapshot} and {@link #close}.
  */
 final class RocksDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
@@ -51,7 +51,7 @@ final class RocksDatabase implements AutoCloseable {
     private final RocksOptions options;
     private final RocksDB db;
     private final Map<RocksFamily, ColumnFamilyHandle> handles = new EnumMap<>(RocksFamily.class);
-    private final Set<Snapshot> views = ConcurrentHashMap.newKeySet();
+    private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final CloseGuard guard;
 
     private RocksDatabase(Path directory, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families) {
@@ -149,8 +149,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Iterates over {@code [from, end)}, in the given snapshot or else in the current state. */
-    RocksCursor cursor(RocksFamily family, byte[] from, byte[] end, @Nullable Snapshot view) {
-        return new RocksCursor(this, db, handle(family), from, end, view);
+    RocksCursor cursor(RocksFamily family, byte[] from, byte[] end, @Nullable Snapshot snapshot) {
+        return new RocksCursor(this, db, handle(family), from, end, snapshot);
     }
 
     /** Iterates over the meta records of one kind. */
@@ -163,22 +163,22 @@ final class RocksDatabase implements AutoCloseable {
         return db.getLatestSequenceNumber() == 0;
     }
 
-    /** Takes a RocksDB snapshot, which is held until {@link #closeView}. */
-    Snapshot openView() {
-        Snapshot view = db.getSnapshot();
-        views.add(view);
-        return view;
+    /** Takes a RocksDB snapshot, which is held until {@link #releaseSnapshot}. */
+    Snapshot acquireSnapshot() {
+        Snapshot snapshot = db.getSnapshot();
+        snapshots.add(snapshot);
+        return snapshot;
     }
 
     /** Releases a snapshot. Idempotent, needs no permit, and may be called after {@link #close}. */
-    void closeView(Snapshot view) {
-        guard.ifOpen(() -> release(view));
+    void releaseSnapshot(Snapshot snapshot) {
+        guard.ifOpen(() -> release(snapshot));
     }
 
-    private void release(Snapshot view) {
-        if (views.remove(view)) {
-            db.releaseSnapshot(view);
-            view.close();
+    private void release(Snapshot snapshot) {
+        if (snapshots.remove(snapshot)) {
+            db.releaseSnapshot(snapshot);
+            snapshot.close();
         }
     }
 
@@ -191,7 +191,7 @@ final class RocksDatabase implements AutoCloseable {
             batch.deleteGeneration(partition, keyGeneration);
             batch.unmarkUnowned(partition, keyGeneration);
             batch.write();
-            if (views.isEmpty()) {
+            if (snapshots.isEmpty()) {
                 byte[] from = DataKeys.begin(partition, keyGeneration);
                 byte[] end = DataKeys.end(partition, keyGeneration);
                 for (RocksFamily family : RocksFamily.GENERATIONS) {
@@ -233,7 +233,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Sums a RocksDB property over all column families. */
-    long sumOfFamilies(String name) {
+    long aggregatedProperty(String name) {
         try {
             long sum = 0;
             for (ColumnFamilyHandle family : handles.values()) {
@@ -285,7 +285,7 @@ final class RocksDatabase implements AutoCloseable {
     @Override
     public void close() {
         guard.close(() -> {
-            views.forEach(this::release);
+            snapshots.forEach(this::release);
             handles.values().forEach(Closing::quietly);
             Closing.quietly(db);
             options.close();

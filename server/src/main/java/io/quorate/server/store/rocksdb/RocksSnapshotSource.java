@@ -21,7 +21,7 @@ import org.rocksdb.Snapshot;
 final class RocksSnapshotSource implements SnapshotSource {
     private final RocksDatabase database;
     private final int partition;
-    private final Snapshot view;
+    private final Snapshot snapshot;
     private final int keyGeneration;
     private final long estimatedBytes;
     private final KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
@@ -36,7 +36,7 @@ final class RocksSnapshotSource implements SnapshotSource {
     RocksSnapshotSource(RocksDatabase database, int partition, int keyGeneration) {
         this.database = database;
         this.partition = partition;
-        this.view = database.openView();
+        this.snapshot = database.acquireSnapshot();
         this.keyGeneration = keyGeneration;
         this.estimatedBytes = remaining.stream()
                 .mapToLong(space -> database.sizeBytes(RocksFamily.of(space), begin(space), end(space)))
@@ -68,7 +68,7 @@ final class RocksSnapshotSource implements SnapshotSource {
     /** Adds the remaining records of the space; returns false if the chunk fills up first. */
     private boolean addRemaining(Space space, int maxBytes) {
         try (RocksCursor cursor =
-                database.cursor(RocksFamily.of(space), from == null ? begin(space) : from, end(space), view)) {
+                database.cursor(RocksFamily.of(space), from == null ? begin(space) : from, end(space), snapshot)) {
             for (; cursor.valid(); cursor.next()) {
                 if (!add(space, cursor.key(), cursor.value(), maxBytes)) {
                     from = cursor.key();
@@ -93,6 +93,6 @@ final class RocksSnapshotSource implements SnapshotSource {
     @Override
     public void close() {
         closed = true;
-        database.closeView(view);
+        database.releaseSnapshot(snapshot);
     }
 }

@@ -147,7 +147,7 @@ final class BackupCoordinator implements BackupService {
                 target,
                 archive -> {
                     archive.claim(label.orElseThrow());
-                    archive.continuing(tokens);
+                    archive.checkLastWriter(tokens);
                     return new BackupPlan(
                             target, everyMillis, bytesPerSecond, loop.now().wallMillis());
                 },

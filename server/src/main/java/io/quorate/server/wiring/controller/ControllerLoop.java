@@ -115,8 +115,8 @@ final class ControllerLoop {
     }
 
     /** Schedules a task on the event loop. */
-    void run(Runnable step) {
-        context.runOnContext(_ -> step.run());
+    void run(Runnable task) {
+        context.runOnContext(_ -> task.run());
     }
 
     /** Delivers an input from any thread. */

@@ -130,14 +130,14 @@ public final class ControllerNode {
     private void applyAccessRules(AccessRules rules) {
         if (!rules.equals(authenticator.rules())) {
             authenticator.updateRules(rules);
-            secure.follow(rules);
+            secure.applyAccessRules(rules);
         }
     }
 
     private SecureLinks openSecureLinks() throws StartupException {
         try {
             return SecureLinks.of(
-                    options.encryption(),
+                    options.tls(),
                     new Subject(Subject.Kind.CONTROLLER, options.id()),
                     directory.internal(DataDirectory.TLS_REQUIRED),
                     false);
@@ -194,7 +194,7 @@ public final class ControllerNode {
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
                 .withRequestTimeoutMillis(options.settings().millis(Setting.REQUEST_TIMEOUT))
-                .withConnectionHook(secure::offerHttp)
+                .withConnectionHook(secure::enableHttpTls)
                 .withAccess(authenticator, secure);
         LocalControllerService opened =
                 new LocalControllerService(loop, options, this::activeController, secure::software);
@@ -260,7 +260,7 @@ public final class ControllerNode {
                     GROUP_NAME,
                     directory.internal(DataDirectory.METADATA),
                     options.host(),
-                    options.settings().isYes(Setting.JOIN));
+                    options.settings().isTrue(Setting.JOIN));
             RatisMetadataLog log = RatisMetadataLog.open(
                     settings,
                     secure.group(),
@@ -297,7 +297,7 @@ public final class ControllerNode {
                     "Controller {} is waiting to be added. Run 'quorate controller add {}'.",
                     options.id(),
                     httpAddress);
-        } else if (!options.settings().isYes(Setting.JOIN) && !members.equals(named)) {
+        } else if (!options.settings().isTrue(Setting.JOIN) && !members.equals(named)) {
             LOG.warn(
                     "The controller group is now {}, which overrides CONTROLLERS. Set ADDRESS and"
                             + " JOIN=yes instead.",

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param httpPort 0 binds any free port
  * @param group the 1, 3 or 5 initial controllers, including this one
  * @param expectedWorkers the number of workers that the initial placement waits for; 0 if unknown
- * @param encryption empty for plaintext
+ * @param tls empty for plaintext
  */
 public record ControllerOptions(
         Settings settings,
@@ -27,7 +27,7 @@ public record ControllerOptions(
         List<Peer> group,
         int expectedWorkers,
         Set<String> allowedHosts,
-        Optional<NodeTls> encryption,
+        Optional<NodeTls> tls,
         AuditLog.Scope audit,
         Optional<Path> adminPasswordFile,
         BackupSecrets backupSecrets) {

@@ -225,13 +225,13 @@ final class GroupMembership implements GroupService {
     }
 
     /** Runs one blocking operation at a time, on its own thread. */
-    private void runBlocking(Function<RatisMetadataLog, Optional<Failure>> step, Consumer<Optional<Failure>> callback) {
+    private void runBlocking(Function<RatisMetadataLog, Optional<Failure>> task, Consumer<Optional<Failure>> callback) {
         if (changing) {
             callback.accept(retryLater("A membership change is in progress."));
             return;
         }
         changing = true;
-        var _ = CompletableFuture.supplyAsync(() -> step.apply(log.get().orElseThrow()), Thread::startVirtualThread)
+        var _ = CompletableFuture.supplyAsync(() -> task.apply(log.get().orElseThrow()), Thread::startVirtualThread)
                 .exceptionally(
                         failed -> Optional.of(new Failure(Problem.DEADLINE, "The membership change failed: " + failed)))
                 .thenAccept(failure -> loop.run(() -> {

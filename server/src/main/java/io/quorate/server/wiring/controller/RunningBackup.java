@@ -71,7 +71,7 @@ final class RunningBackup {
             List<Long> tokens = state.backup().tokens();
             runOnTarget(
                     loop,
-                    () -> new CatalogWriter(Archive.at(plan.target(), secrets).continuing(tokens), label),
+                    () -> new CatalogWriter(Archive.at(plan.target(), secrets).checkLastWriter(tokens), label),
                     this::opened,
                     this::writeFinished);
             return;

@@ -54,7 +54,7 @@ final class BackupUploader {
     private final Spool spool;
     private final BackgroundTask spooling;
     private final BackgroundTask uploading;
-    private final BackgroundTask copying;
+    private final BackgroundTask fullBackups;
     private final Map<String, BackupFile> stored = new ConcurrentSkipListMap<>();
     private final Set<String> catalogued = ConcurrentHashMap.newKeySet();
     private volatile Optional<Round> round = Optional.empty();
@@ -70,8 +70,8 @@ final class BackupUploader {
                 options.settings().bytes(Setting.BACKUP_SPOOL),
                 2 * options.settings().bytes(Setting.DISK_RESERVE));
         this.uploading = new BackgroundTask(worker, "backup", this::upload);
-        this.spooling = new BackgroundTask(worker, "spool", this::cut);
-        this.copying = new BackgroundTask(worker, "full backup", this::copy);
+        this.spooling = new BackgroundTask(worker, "spool", this::flushSpool);
+        this.fullBackups = new BackgroundTask(worker, "full backup", this::takeFullBackups);
     }
 
     void add(int partition, Entry entry) {
@@ -90,7 +90,7 @@ final class BackupUploader {
         next.catalogued().forEach(stored::remove);
         boolean backlog = notUploaded().skip(BACKLOG_THRESHOLD).findAny().isPresent();
         String problem =
-                uploading.problem().or(copying::problem).or(spooling::problem).orElse("");
+                uploading.problem().or(fullBackups::problem).or(spooling::problem).orElse("");
         return new BackupMessage.Stored(next.token(), reported(), spool.bytes(), backlog, problem);
     }
 
@@ -128,7 +128,7 @@ final class BackupUploader {
         }
     }
 
-    private void cut() {
+    private void flushSpool() {
         try {
             round.ifPresentOrElse(_ -> spool.flush(), spool::clear);
         } finally {
@@ -147,8 +147,8 @@ final class BackupUploader {
         }
         round.filter(Round::labelled).ifPresent(last -> {
             upload(last.plan(), verifyTarget(last));
-            if (copying.problem().isEmpty() || copying.lastFailureOlderThan(RETRY_NANOS)) {
-                copying.wake();
+            if (fullBackups.problem().isEmpty() || fullBackups.lastFailureOlderThan(RETRY_NANOS)) {
+                fullBackups.wake();
             }
         });
     }
@@ -178,12 +178,12 @@ final class BackupUploader {
         return verified.filter(known -> known.token() == last.token()).map(VerifiedTarget::archive);
     }
 
-    private void copy() {
+    private void takeFullBackups() {
         throttleNanos = System.nanoTime();
         round.ifPresent(last -> verifiedFor(last)
                 .ifPresent(target -> last.toCopy().stream()
                         .filter(this::needsFullBackup)
-                        .forEach(partition -> copy(last.plan(), partition, target))));
+                        .forEach(partition -> takeFullBackup(last.plan(), partition, target))));
     }
 
     private synchronized boolean needsFullBackup(int partition) {
@@ -193,12 +193,12 @@ final class BackupUploader {
                         .noneMatch(file -> file instanceof FullCopy copy && copy.partition() == partition);
     }
 
-    private void copy(BackupPlan plan, int partition, Archive target) {
+    private void takeFullBackup(BackupPlan plan, int partition, Archive target) {
         try {
             store.snapshots
                     .read(
                             partition,
-                            snapshot -> target.copy(
+                            snapshot -> target.writeFullBackup(
                                             partition,
                                             snapshot.request().position(),
                                             snapshot.request().logTimeMillis(),
@@ -229,7 +229,7 @@ final class BackupUploader {
         round.ifPresent(_ -> spooling.wake());
         spooling.close();
         round = Optional.empty();
-        copying.close();
+        fullBackups.close();
         uploading.close();
     }
 }

@@ -45,8 +45,8 @@ final class ClientServers {
                 .withAllowedHosts(options.allowedHosts())
                 .withRequestTimeoutMillis(options.settings().millis(Setting.REQUEST_TIMEOUT))
                 .withMaxValueBytes(options.settings().number(Setting.MAX_VALUE_BYTES))
-                .withMaxBufferedBytes(receivingBytes(options))
-                .withConnectionHook(secure::offerHttp)
+                .withMaxBufferedBytes(receiveBufferBytes(options))
+                .withConnectionHook(secure::enableHttpTls)
                 .withAccess(access, secure);
         this.positions =
                 new ScanPositionClient(vertx, secure.nodes(), options.settings().millis(Setting.REQUEST_TIMEOUT));
@@ -61,7 +61,7 @@ final class ClientServers {
                 cursor -> redis.flatMap(server -> server.position(cursor)));
     }
 
-    static long receivingBytes(WorkerOptions options) {
+    static long receiveBufferBytes(WorkerOptions options) {
         return options.memory().workBytes() / RECEIVE_BUFFER_DIVISOR;
     }
 
@@ -84,10 +84,10 @@ final class ClientServers {
                 options.settings().millis(Setting.REQUEST_TIMEOUT),
                 options.settings().millis(Setting.REDIS_TIMEOUT),
                 options.settings().number(Setting.MAX_VALUE_BYTES),
-                options.settings().isYes(Setting.STRICT_MULTIKEY),
-                options.settings().isYes(Setting.ALLOW_FLUSH),
-                receivingBytes(options),
-                secure::offerRedis,
+                options.settings().isTrue(Setting.STRICT_MULTIKEY),
+                options.settings().isTrue(Setting.ALLOW_FLUSH),
+                receiveBufferBytes(options),
+                secure::enableRedisTls,
                 access,
                 secure::userAt,
                 shared);

@@ -17,7 +17,7 @@ public final class CompactHeartbeats {
 
     private final BiPredicate<String, Message> link;
     private Optional<String> controller = Optional.empty();
-    private long awaited;
+    private long inFlightSequence;
     private long sentNanos;
 
     /** @param link sends a message to a node; returns false if it cannot */
@@ -30,13 +30,13 @@ public final class CompactHeartbeats {
         if (controller.isEmpty() || hasChanges(heartbeat)) {
             return false;
         }
-        Message resting = new Message.IdleHeartbeat(
+        Message idle = new Message.IdleHeartbeat(
                 heartbeat.sequence(), heartbeat.wallMillis(), heartbeat.mapVersion(), heartbeat.quietMillis());
-        if (!link.test(controller.get(), resting)) {
+        if (!link.test(controller.get(), idle)) {
             controller = Optional.empty();
             return false;
         }
-        awaited = heartbeat.sequence();
+        inFlightSequence = heartbeat.sequence();
         sentNanos = nowNanos;
         return true;
     }
@@ -51,15 +51,15 @@ public final class CompactHeartbeats {
     }
 
     public boolean isInFlight() {
-        return awaited != 0;
+        return inFlightSequence != 0;
     }
 
     /** Whether the heartbeat in flight has timed out. If so, the next one uses HTTP. */
-    public boolean isLost(long nowNanos) {
+    public boolean hasTimedOut(long nowNanos) {
         if (!isInFlight() || nowNanos - sentNanos < TIMEOUT_NANOS) {
             return false;
         }
-        awaited = 0;
+        inFlightSequence = 0;
         controller = Optional.empty();
         return true;
     }
@@ -67,8 +67,8 @@ public final class CompactHeartbeats {
     /** Handles an acknowledgement, and returns whether it is for the compact heartbeat in flight. */
     public boolean acknowledged(String sender, Message.HeartbeatAck ack) {
         controller = ack.idleAllowed() ? Optional.of(sender) : Optional.empty();
-        boolean answered = isInFlight() && ack.sequence() == awaited;
-        awaited = answered ? 0 : awaited;
+        boolean answered = isInFlight() && ack.sequence() == inFlightSequence;
+        inFlightSequence = answered ? 0 : inFlightSequence;
         return answered;
     }
 }

@@ -99,7 +99,7 @@ final class HeartbeatSender {
 
     private void tick() {
         long interval = options.settings().millis(Setting.HEARTBEAT_INTERVAL);
-        if (compact.isLost(loop.now().monotonicNanos())) {
+        if (compact.hasTimedOut(loop.now().monotonicNanos())) {
             inFlight = false;
         }
         if (schedule.dueInMillis(loop.core(), loop.now()) <= interval / 2) {

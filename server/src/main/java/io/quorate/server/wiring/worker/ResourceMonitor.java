@@ -31,7 +31,7 @@ final class ResourceMonitor {
     private final WorkerHealth health;
     private final SteadyClock clock = new SteadyClock();
     private long timer = -1;
-    private ReplicaTotals holdings = ReplicaTotals.NONE;
+    private ReplicaTotals totals = ReplicaTotals.NONE;
     private long countedEffects = -1;
     private int checksSinceCount;
     private long writtenBytes;
@@ -124,13 +124,13 @@ final class ResourceMonitor {
         if (effects != countedEffects || ++checksSinceCount >= MAX_CHECKS_PER_COUNT) {
             countedEffects = effects;
             checksSinceCount = 0;
-            holdings = loop.core().limitMemory(options.memory().tableBytes());
+            totals = loop.core().limitMemory(options.memory().tableBytes());
             writtenBytes = loop.core().writtenBytes();
         }
     }
 
     private void checkSizes() {
-        if (shouldFlush(holdings.unflushedBytes())
+        if (shouldFlush(totals.unflushedBytes())
                 || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES) / 2) {
             loop.input(core -> core.checkpoint(loop.now()));
         }
@@ -139,7 +139,7 @@ final class ResourceMonitor {
     /** Deletions free space only in the store, so any unflushed data is flushed while disk space is low. */
     private boolean shouldFlush(long newBytes) {
         long threshold = health.diskLow() ? 0 : options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH;
-        return newBytes > threshold || holdings.awaitsClearing();
+        return newBytes > threshold || totals.awaitsClearing();
     }
 
     /** The statistics from the last check. Thread-safe. */
@@ -149,10 +149,10 @@ final class ResourceMonitor {
 
     private WorkerStats currentStats() {
         return new WorkerStats(
-                holdings.replicas(),
-                holdings.led(),
-                holdings.tableBytes(),
-                holdings.idempotencyRecords(),
+                totals.replicas(),
+                totals.led(),
+                totals.tableBytes(),
+                totals.idempotencyRecords(),
                 logBytes(),
                 freeBytes,
                 health.diskLow(),

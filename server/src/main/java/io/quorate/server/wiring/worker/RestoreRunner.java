@@ -131,7 +131,7 @@ final class RestoreRunner {
                 catalog.retryingWithoutLostFiles(() -> install(current, catalog, restorePoint, remaining));
             } else {
                 if (current.restore.stage() == Restore.Stage.CHECKING
-                        && whyNoCollections(current).isPresent()) {
+                        && collectionsUnsupportedReason(current).isPresent()) {
                     Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
                     catalog.retryingWithoutLostFiles(() -> checkRecords(current, catalog, restorePoint, remaining));
                 }
@@ -144,7 +144,7 @@ final class RestoreRunner {
         loop.post(_ -> report(current));
     }
 
-    private Optional<String> whyNoCollections(Stage current) {
+    private Optional<String> collectionsUnsupportedReason(Stage current) {
         if (storage == StorageKind.JSON) {
             return Optional.of("the JSON store cannot hold: restore into a cluster with STORAGE=rocksdb");
         }
@@ -164,14 +164,14 @@ final class RestoreRunner {
 
     /** Returns the same records, but throws at a collection that this worker must not store. */
     private Iterator<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
-        Optional<String> refusal = whyNoCollections(current);
+        Optional<String> unsupported = collectionsUnsupportedReason(current);
         return Stream.generate(() -> records)
                 .takeWhile(Iterator::hasNext)
                 .map(rest -> {
                     KeyRecord next = rest.next();
-                    if (refusal.isPresent()
+                    if (unsupported.isPresent()
                             && CollectionType.of(next.record().value()).isPresent()) {
-                        throw new BackupException("the backup has Redis collections, which " + refusal.get());
+                        throw new BackupException("the backup has Redis collections, which " + unsupported.get());
                     }
                     return next;
                 })

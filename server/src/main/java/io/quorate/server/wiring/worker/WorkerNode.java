@@ -110,7 +110,7 @@ public final class WorkerNode {
     private SecureLinks secureLinks() throws StartupException {
         try {
             return SecureLinks.of(
-                    options.encryption(),
+                    options.tls(),
                     new Subject(Subject.Kind.WORKER, id()),
                     disk.internal(DataDirectory.TLS_REQUIRED),
                     options.controllers().stream().anyMatch(HttpAddress::isTls));
@@ -184,7 +184,7 @@ public final class WorkerNode {
         LocalWorkerService service =
                 new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
         SharedState shared =
-                new RedisPeers(context, loop, opened).createState(id(), scripts, ClientServers.receivingBytes(options));
+                new RedisPeers(context, loop, opened).createState(id(), scripts, ClientServers.receiveBufferBytes(options));
         events.attach(shared.peers());
         loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
         ClientServers created =
@@ -251,7 +251,7 @@ public final class WorkerNode {
         @Override
         public void accessChanged(AccessRules rules) {
             authenticator.updateRules(rules);
-            secure.follow(rules);
+            secure.applyAccessRules(rules);
         }
 
         @Override

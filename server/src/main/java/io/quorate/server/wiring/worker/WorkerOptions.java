@@ -21,7 +21,7 @@ import java.util.Set;
  * @param redisPort empty to disable the Redis protocol
  * @param advertisedHttp empty to advertise the bound address
  * @param advertisedPeer empty to advertise the bound host and port
- * @param encryption empty for plaintext
+ * @param tls empty for plaintext
  */
 public record WorkerOptions(
         Settings settings,
@@ -37,7 +37,7 @@ public record WorkerOptions(
         StorageKind storage,
         MemoryBudget memory,
         Set<String> allowedHosts,
-        Optional<NodeTls> encryption,
+        Optional<NodeTls> tls,
         AuditLog.Scope audit,
         BackupSecrets backupSecrets) {
     public WorkerOptions {

@@ -106,7 +106,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         }
         try {
             return Optional.of(new Stored(store.read(partition, space, key)));
-        } catch (DamagedException reportedByTheLoad) {
+        } catch (DamagedException reportedByAsyncRead) {
             return Optional.empty();
         } finally {
             long tookNanos = System.nanoTime() - startNanos;

@@ -39,7 +39,7 @@ class FrameDecoderTest {
                 found.add(next);
                 next = decoder.next();
             }
-            if (next instanceof Decoded.Bad) {
+            if (next instanceof Decoded.Invalid) {
                 found.add(next);
                 return found;
             }
@@ -53,7 +53,7 @@ class FrameDecoderTest {
 
     private static String badReason(List<Decoded> found) {
         assertThat(found).hasSize(1);
-        return ((Decoded.Bad) found.getFirst()).reason();
+        return ((Decoded.Invalid) found.getFirst()).reason();
     }
 
     @Test
