@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 /**
  * Reads and writes the files of the backup in one target. Thread-safe.
  * <pre>
- * cluster/UUID             the {@link Label}, which identifies the owning cluster
+ * cluster/UUID             the {@link Label}, a manifest that identifies the owning cluster
  * catalog/NUMBER-WRITER    a {@link CatalogPage}
  * copies/TIME-RANDOM.PART  one part of a full backup: length-prefixed snapshot chunks
  * increments/TIME-RANDOM   an incremental backup: its entry ranges, then pairs of partition and entry
@@ -71,7 +71,7 @@ public final class Archive {
     private static final Pattern NAME = Pattern.compile("[a-z]+/[0-9a-f]+(-[0-9a-f]+)+(\\.\\d+)?");
 
     /**
-     * Identifies the cluster that owns a backup.
+     * The manifest of a backup, which identifies the cluster that owns it.
      *
      * @param token the writer ID of the controller that writes the catalog; 0 before the first
      * @param access the latest users and roles, without access tokens

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The contents of a backup, excluding files known to be lost. Catalog pages are reread for each query, so memory use
- * does not grow with their number. Not thread-safe.
+ * The contents of a backup, excluding lost (missing or corrupt) files. Catalog pages are reread for each query, so
+ * memory use does not grow with their number. Not thread-safe.
  */
 public final class Catalog {
     /** The maximum number of lost files that one read works around. */

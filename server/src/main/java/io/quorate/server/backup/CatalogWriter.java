@@ -63,7 +63,7 @@ public final class CatalogWriter {
         return coverage;
     }
 
-    /** Returns a recent restore point that this coverage reaches. */
+    /** Returns a recent restore point that can be restored from these files. */
     public Optional<RestorePoint> restorable() {
         return restorable;
     }

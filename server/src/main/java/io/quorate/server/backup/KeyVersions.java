@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The history of one key in a backup. A version of a collection is its summary. */
+/** The history of one key in a backup. For a collection, a version holds only a summary of its content. */
 public final class KeyVersions {
     public enum Event {
         PUT,

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 public final class Pruning {
     /**
-     * An uncatalogued file may be about to be added, unless it is this much older than every retained restore point.
+     * A file that is not in the catalog may be about to be added, unless it is this much older than every retained
+     * restore point.
      */
     private static final Duration ORPHAN_AGE = Duration.ofDays(1);
 

@@ -206,7 +206,7 @@ public final class Replay implements AutoCloseable {
     }
 
     /**
-     * Returns the records of one partition as a snapshot has them: the keys, then the pages. Partitions must be requested
+     * Returns the records of one partition in snapshot order: the keys, then the pages. Partitions must be requested
      * in ascending order.
      *
      * <p>An expired key that owns pages is included, so that the restored cluster removes both.

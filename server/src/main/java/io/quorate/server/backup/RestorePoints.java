@@ -17,7 +17,7 @@ public final class RestorePoints {
     /** A shorter interval without a restore point is not a gap, because it may be due to an election. */
     private static final long GAP_MILLIS = 10_000;
 
-    /** A restore point that the backup's files reach, and its location in the catalog. */
+    /** A restore point that the backup's files cover, and its location in the catalog. */
     public record Restorable(RestorePoint.Location location, RestorePoint point) {
         public Instant time() {
             return Instant.ofEpochMilli(point.endedMillis());

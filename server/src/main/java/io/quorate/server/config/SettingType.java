@@ -45,7 +45,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** One of a fixed set of words, in any letter case. */
+    /** One of a fixed set of values, in any letter case. */
     record Choice(List<String> choices) implements SettingType {
         public Choice {
             choices = List.copyOf(choices);

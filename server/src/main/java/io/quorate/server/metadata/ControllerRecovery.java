@@ -152,6 +152,7 @@ public final class ControllerRecovery {
      */
     public Path forceNewGroup(Bytes state, long nowMillis) throws IOException {
         prepare(new Snapshot(Era.next(epoch), index + 1, state), nowMillis);
+        // Quarantine directories have the prefix "aside" on disk.
         Path quarantine = Directories.create(directory.resolveSibling("aside-metadata-" + index));
         if (!Files.exists(PeersFile.in(quarantine))) {
             PeersFile.write(quarantine, membership);

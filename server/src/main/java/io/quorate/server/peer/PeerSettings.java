@@ -12,7 +12,7 @@ package io.quorate.server.peer;
  * @param maxBackoffMillis the maximum reconnect delay
  * @param tickMillis the interval between keepalive checks
  * @param pingAfterTicks ticks without sending after which a ping is sent
- * @param silentAfterTicks ticks without receiving after which the connection is closed
+ * @param silentAfterTicks the read timeout: ticks without receiving after which the connection is closed
  * @param handshakeTicks the handshake timeout
  * @param maxQueuedBytes the send queue limit of a connection, above which messages are dropped
  */

@@ -8,7 +8,7 @@ import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.MalformedException;
 
 /**
- * Version 2 of a replica's meta record. Integers are big-endian.
+ * Version 2 of a replica's metadata (meta) record. Integers are big-endian.
  * <pre>
  * offset  size  field
  *      0     1  version

@@ -34,7 +34,7 @@ public final class Scrubber {
     private final ScheduledExecutorService executor;
     private final Deque<Integer> remaining = new ArrayDeque<>();
 
-    /** Whether the keys of the first remaining partition need no more reading. */
+    /** Whether the scrub of the first remaining partition has moved on from its keys to its pages. */
     private boolean isScrubbingPages;
 
     private Bytes from = Bytes.EMPTY;

@@ -149,7 +149,8 @@ class ReplayCollectionsTest {
         for (Partition partition : partitions) {
             var records = new ChunkedSnapshotSource(
                     partition.states.get(fullIndex - 1).iterator(), 0, () -> {});
-            files.add(archive.writeFullBackup(partition.number, new LogPosition(1, fullIndex), fullIndex, records, _ -> {}));
+            files.add(archive.writeFullBackup(
+                    partition.number, new LogPosition(1, fullIndex), fullIndex, records, _ -> {}));
             partition.log.forEach(entry -> spool.add(partition.number, entry));
         }
         spool.flush();

@@ -67,7 +67,8 @@ class S3StorageTest {
     private static FullCopy copyOfThreeParts(Archive archive) {
         Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
-        return archive.writeFullBackup(0, LogPosition.START, 0, new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}), _ -> {});
+        return archive.writeFullBackup(
+                0, LogPosition.START, 0, new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}), _ -> {});
     }
 
     /** Fails the first attempts of each request. */

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param metadata the parent of all directories below
  * @param replicas {@code <partition>}: the replica's meta record
  * @param journals {@code <partition>}: its {@link KeyJournal}
- * @param idempotency {@code <partition>}: its {@link IdempotencyJournal}
+ * @param idempotency {@code <partition>}: its {@link IdempotencyJournal}; named {@code remembered} on disk
  * @param temporary temporary key files awaiting their rename; emptied at startup
  * @param staged {@code <partition>-<number>/}: incomplete incoming snapshots; emptied at startup
  * @param installing {@code <partition>/}: a committed snapshot whose files are being moved into place

@@ -119,7 +119,10 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** Deletes a small collection's pages one by one, because range deletions slow reads down; else adds their range. */
+    /**
+     * Deletes a small collection's pages one by one, because range tombstones slow down reads. For a large one, adds
+     * its range.
+     */
     private KeyRanges drop(RocksBatch batch, ReplicaState state, Bytes id, KeyRanges deleted) {
         KeyRanges range = dataKeys(state, Space.PAGES, new KeyRanges(List.of(id, PageKeys.end(id))));
         List<byte[]> pages = new ArrayList<>();

@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Owns the native handles of one RocksDB database.
  *
- * <p>Thread-safe. Callers must hold a permit from {@link #enter}, except for {@link #releaseSnapshot} and {@link #close}.
+ * <p>Thread-safe. Callers must hold a permit from {@link #enter}, except for {@link #releaseSnapshot} and {@link
+ * #close}.
  */
 final class RocksDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param epoch the epoch of its last log entry
  * @param index the index of that entry
  * @param workers the workers registered in its state
- * @param aside where its former log was moved; empty if nothing was changed
+ * @param aside the quarantine directory of its former log; empty if nothing was changed
  */
 public record GroupRecovery(
         String id, List<String> lost, long epoch, long index, List<String> workers, Optional<String> aside) {

@@ -28,7 +28,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Uploads a worker's share of a backup. Three independent tasks spool incremental backups, upload the spool, and take
+ * Uploads a worker's part of a backup. Three independent tasks spool incremental backups, upload the spool, and take
  * full backups. Each works on the controller's latest round and retries with the next one. Thread-safe.
  */
 final class BackupUploader {
@@ -89,8 +89,11 @@ final class BackupUploader {
         catalogued.addAll(next.catalogued());
         next.catalogued().forEach(stored::remove);
         boolean backlog = notUploaded().skip(BACKLOG_THRESHOLD).findAny().isPresent();
-        String problem =
-                uploading.problem().or(fullBackups::problem).or(spooling::problem).orElse("");
+        String problem = uploading
+                .problem()
+                .or(fullBackups::problem)
+                .or(spooling::problem)
+                .orElse("");
         return new BackupMessage.Stored(next.token(), reported(), spool.bytes(), backlog, problem);
     }
 

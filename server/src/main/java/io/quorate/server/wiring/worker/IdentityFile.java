@@ -20,8 +20,8 @@ import java.util.zip.CRC32C;
  * Stores an {@link Identity} as {@code name=value} lines: {@code format}, one line for each component, and finally
  * {@code checksum}, the CRC32C of all preceding lines in 8 hex digits.
  *
- * <p>Format 2 has the same lines as format 1. It is written from feature level 4, so that an earlier release refuses the
- * directory before it reads the log.
+ * <p>Format 2 has the same lines as format 1. It is written from feature level 4, so that an earlier release rejects
+ * the directory before it reads the log.
  */
 final class IdentityFile {
     private static final String FIRST_VERSION = "1";

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs a worker's share of a restore. The restore's term has no leader, so the worker acts as one: it sends the
+ * Performs a worker's part of a restore. The restore's term has no leader, so the worker acts as one: it sends the
  * backed-up state to its own replicas, which install it like any other snapshot. Thread-safe.
  */
 final class RestoreRunner {
@@ -153,7 +153,7 @@ final class RestoreRunner {
                 : Optional.empty();
     }
 
-    /** Reads all that would be installed, while the restore can still be refused. */
+    /** Validates all records in a dry run, while the restore can still be rejected. */
     private Stage checkRecords(Stage current, Catalog catalog, RestorePoint restorePoint, List<Integer> partitions) {
         try (Replay replay = new Replay(catalog, restorePoint, partitions, Bytes.EMPTY, disk.internal("."))) {
             partitions.forEach(

@@ -55,7 +55,7 @@ final class WorkerBackups {
                 .put(report.partition(), report.position());
     }
 
-    /** Sends this iteration's log end positions together. All entries up to them have been spooled by now. */
+    /** Sends this iteration's commit positions in one batch. All entries up to them have been spooled by now. */
     void iterationEnded() {
         if (!positions.isEmpty()) {
             positions.values().forEach(this::reply);

@@ -183,8 +183,8 @@ public final class WorkerNode {
     private Future<ClientServers.Bound> startServers(WorkerInstrumentation instrumentation, PeerLinks opened) {
         LocalWorkerService service =
                 new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
-        SharedState shared =
-                new RedisPeers(context, loop, opened).createState(id(), scripts, ClientServers.receiveBufferBytes(options));
+        SharedState shared = new RedisPeers(context, loop, opened)
+                .createState(id(), scripts, ClientServers.receiveBufferBytes(options));
         events.attach(shared.peers());
         loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
         ClientServers created =

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the event loop. */
+/**
+ * Gives a worker's leaders its scripts, subscription counts, access rules and a fast path to its store. Confined to the
+ * event loop.
+ */
 final class WorkerRedisEnvironment implements RedisEnvironment {
 
     /** A read that takes longer has waited for the disk. */
@@ -97,7 +100,9 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         }
     }
 
-    /** Reads on the event loop while the store's caches have the data, which saves two thread switches for each key. */
+    /**
+     * Reads on the event loop while the store's caches have the data, which saves two context switches for each key.
+     */
     @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {
         long startNanos = System.nanoTime();
