@@ -114,6 +114,8 @@ async function poll() {
 }
 
 async function measure() {
+  // A new consumer fetches jobs one by one up to its concurrency before it runs them.
+  while (completed < CONCURRENCY) await sleep(POLL_MILLIS);
   await sleep(warmUpMillis);
   report("measuring", {});
   const start = performance.now();
