@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * <p>Each node measures with its own monotonic clock. The one-way delay between two nodes is assumed to be half the
  * round-trip time, so times from different nodes may be off by that much.
  *
- * @param takenBy the worker that received the client's request
+ * @param takenBy the gateway: the worker that received the client's request
  * @param leader the partition's leader
  * @param partition the partition of the written keys
  * @param revision the entry's log position
@@ -52,16 +52,16 @@ public record Explanation(
             OptionalLong onDiskMicros,
             OptionalLong acknowledgedMicros,
             OptionalLong appliedMicros) {
-        private ReplicaTimes later(long micros) {
+        private ReplicaTimes shifted(long micros) {
             return new ReplicaTimes(
                     worker,
-                    later(receivedMicros, micros),
-                    later(onDiskMicros, micros),
-                    later(acknowledgedMicros, micros),
-                    later(appliedMicros, micros));
+                    shifted(receivedMicros, micros),
+                    shifted(onDiskMicros, micros),
+                    shifted(acknowledgedMicros, micros),
+                    shifted(appliedMicros, micros));
         }
 
-        private static OptionalLong later(OptionalLong time, long micros) {
+        private static OptionalLong shifted(OptionalLong time, long micros) {
             return time.isPresent() ? OptionalLong.of(time.getAsLong() + micros) : time;
         }
     }
@@ -79,7 +79,7 @@ public record Explanation(
                 committedMicros + micros,
                 answeredMicros + micros,
                 explainedMicros + micros,
-                replicas.stream().map(replica -> replica.later(micros)).toList());
+                replicas.stream().map(replica -> replica.shifted(micros)).toList());
     }
 
     /**

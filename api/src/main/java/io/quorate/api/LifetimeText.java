@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Parses TTLs: {@code 30s}, {@code 1500ms}, {@code 10m}, {@code 2h}, {@code 7d}, {@code none}. */
 public final class LifetimeText {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,15})(ms|s|m|h|d|)");
+    private static final Pattern PATTERN = Pattern.compile("(\\d{1,15})(ms|s|m|h|d|)");
     private static final String NONE = "none";
 
     private LifetimeText() {}
@@ -19,11 +19,11 @@ public final class LifetimeText {
      * @return empty if the text is malformed or outside the range 1 ms to {@link Lifetime#MAX_MILLIS}
      */
     public static Optional<Lifetime> parse(String text) {
-        String bare = text.strip().toLowerCase(Locale.ROOT);
-        if (bare.equals(NONE)) {
+        String normalized = text.strip().toLowerCase(Locale.ROOT);
+        if (normalized.equals(NONE)) {
             return Optional.of(Lifetime.FOREVER);
         }
-        Matcher parts = FORM.matcher(bare);
+        Matcher parts = PATTERN.matcher(normalized);
         if (!parts.matches()) {
             return Optional.empty();
         }

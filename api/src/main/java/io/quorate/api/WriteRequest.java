@@ -7,7 +7,7 @@ import java.util.Optional;
  * A write: one command, or several commands on one partition that are applied atomically.
  *
  * @param commands executed in order, each seeing the effects of the previous ones; 1 to {@link #MAX_COMMANDS}
- * @param name the idempotency key or session sequence number that makes retries safe
+ * @param name the write ID: the idempotency key or session sequence number that makes retries safe
  * @param acks the number of replicas that must persist the write before the response, from the write quorum to N;
  *     {@link #AS_THE_CLUSTER} for the write quorum, {@link #ALL} for N
  * @param explain whether to return a timing trace

@@ -41,11 +41,11 @@ public sealed interface BatchItem {
             } else if (command instanceof Command.Get) {
                 return "get";
             }
-            throw new IllegalArgumentException(whyNot(command));
+            throw new IllegalArgumentException(unsupportedReason(command));
         }
     }
 
-    private static String whyNot(Command command) {
+    private static String unsupportedReason(Command command) {
         if (command instanceof Command.OpenSession) {
             return "the client opens sessions automatically";
         }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The reason why a request failed.
+ * An error: the reason why a request failed.
  *
  * <pre>{@code
  * if (result instanceof WriteResult.NotApplied(Refusal why) && why.is(Problem.NO_QUORUM)) {

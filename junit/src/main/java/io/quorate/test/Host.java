@@ -73,11 +73,11 @@ final class Host {
     }
 
     /** Sends a command without waiting for it. */
-    Host send(String... words) {
+    Host send(String... arguments) {
         pendingReplies++;
         try {
             process.outputWriter(StandardCharsets.UTF_8)
-                    .append(String.join("\t", words))
+                    .append(String.join("\t", arguments))
                     .append('\n')
                     .flush();
         } catch (IOException ended) { // The listener thread reports the exit.

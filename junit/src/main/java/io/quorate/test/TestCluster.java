@@ -305,8 +305,8 @@ public final class TestCluster implements AutoCloseable {
         throw new IllegalStateException(id + " timed out on " + target + "; last response: " + last);
     }
 
-    private void send(String id, String... words) {
-        host(id).send(words);
+    private void send(String id, String... arguments) {
+        host(id).send(arguments);
         if (!paused.contains(id)) {
             host(id).await();
         }

@@ -28,7 +28,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
             RequestKind.OVERSIZE);
 
     Burst burst(long number) {
-        RandomChoices random = new RandomChoices(new SplittableRandom(mixed(seed, number)));
+        RandomChoices random = new RandomChoices(new SplittableRandom(mix(seed, number)));
         RequestKind kind = random.any(KINDS);
         int target = random.below(targets);
         int requests = 1 + random.below(kind == RequestKind.OVERSIZE ? 2 : MAX_REQUESTS);
@@ -42,7 +42,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
             case CUT -> Ending.RESET;
         };
         switch (kind) {
-            case DAMAGED -> damage(text, random);
+            case DAMAGED -> mutateBytes(text, random);
             case CUT -> text.setLength(1 + random.below(text.length()));
             default -> text.append(CLOSING_REQUEST);
         }
@@ -50,7 +50,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
     }
 
     /** Decorrelates consecutive burst numbers with the MurmurHash3 finalizer. */
-    private static long mixed(long seed, long number) {
+    private static long mix(long seed, long number) {
         long bits = seed * 0x9E3779B97F4A7C15L + number;
         bits = (bits ^ (bits >>> 33)) * 0xFF51AFD7ED558CCDL;
         bits = (bits ^ (bits >>> 33)) * 0xC4CEB9FE1A85EC53L;
@@ -64,7 +64,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
                 mixed(
                         random.oneIn(4)
                                 ? random.any(RequestDictionary.METHODS) + " " + random.any(MalformedRequests.TARGETS)
-                                : MalformedRequests.coded(dictionary.line(random), random),
+                                : MalformedRequests.mutateTarget(dictionary.line(random), random),
                         random);
             case JSON ->
                 new RequestText(dictionary.line(random))
@@ -81,7 +81,7 @@ record BurstGenerator(long seed, RequestDictionary dictionary, int targets) {
         return random.oneIn(3) ? request : request.body(random.any(RequestDictionary.BODIES));
     }
 
-    private static void damage(StringBuilder text, RandomChoices random) {
+    private static void mutateBytes(StringBuilder text, RandomChoices random) {
         for (int mutations = 1 + random.below(6); mutations > 0; mutations--) {
             int at = random.below(text.length());
             switch (random.below(4)) {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /** Sends random requests to a cluster, validates every response, and verifies the cluster's data afterwards. */
 final class Fuzz {
-    private static final long PROGRESS = 100_000;
+    private static final long PROGRESS_INTERVAL = 100_000;
 
     private final FuzzedCluster cluster;
     private final long seed;
@@ -60,7 +60,7 @@ final class Fuzz {
     }
 
     private void sendAll(BurstGenerator generator, List<Integer> ports, AtomicLong next, long requests) {
-        AtomicLong nextProgress = new AtomicLong(PROGRESS);
+        AtomicLong nextProgress = new AtomicLong(PROGRESS_INTERVAL);
         try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, connections)
                     .forEach(sender -> senders.execute(() -> {
@@ -69,7 +69,7 @@ final class Fuzz {
                             send(burst, ports.get(burst.target()));
                             long threshold = nextProgress.get();
                             if (statistics.sent() >= threshold
-                                    && nextProgress.compareAndSet(threshold, threshold + PROGRESS)) {
+                                    && nextProgress.compareAndSet(threshold, threshold + PROGRESS_INTERVAL)) {
                                 events.accept(threshold + " requests sent");
                             }
                         }

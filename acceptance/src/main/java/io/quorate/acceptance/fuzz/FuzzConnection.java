@@ -69,7 +69,7 @@ final class FuzzConnection {
                 }
             }
             return true;
-        } catch (SocketTimeoutException silent) {
+        } catch (SocketTimeoutException timedOut) {
             return false;
         } catch (IOException reset) {
             return true;

@@ -19,7 +19,7 @@ final class JsonMutation {
 
     private static final String ANOTHER_CLUSTER = "11111111-1111-4111-8111-111111111111";
     private static final String PLACEHOLDER = "\"replaced here\"";
-    private static final int DEEP = 600;
+    private static final int NESTING_DEPTH = 600;
     /** None of these numbers is a valid value of a cluster setting. */
     private static final List<String> VALUES = List.of(
             "null",
@@ -41,8 +41,8 @@ final class JsonMutation {
             "\"..\\/..\"",
             "\"" + "x".repeat(5_000) + "\"",
             "9".repeat(1_200),
-            "[".repeat(DEEP) + "]".repeat(DEEP),
-            "{\"a\":".repeat(DEEP) + "1" + "}".repeat(DEEP));
+            "[".repeat(NESTING_DEPTH) + "]".repeat(NESTING_DEPTH),
+            "{\"a\":".repeat(NESTING_DEPTH) + "1" + "}".repeat(NESTING_DEPTH));
 
     private JsonMutation() {}
 

@@ -24,7 +24,7 @@ final class MalformedRequests {
             "/health\t",
             "/kv/fuzz HTTP/1.1\r\n: x");
 
-    private static final List<String> CODES = List.of(
+    private static final List<String> SPECIAL_SEQUENCES = List.of(
             "%",
             "%2",
             "%zz",
@@ -98,13 +98,13 @@ final class MalformedRequests {
     private MalformedRequests() {}
 
     /** Returns the request line with unusual characters inserted into its target. */
-    static String coded(String line, RandomChoices random) {
-        StringBuilder coded = new StringBuilder(line);
+    static String mutateTarget(String line, RandomChoices random) {
+        StringBuilder mutated = new StringBuilder(line);
         int target = line.indexOf(' ') + 1;
         for (int i = 1 + random.below(3); i > 0; i--) {
-            coded.insert(target + random.below(coded.length() - target + 1), random.any(CODES));
+            mutated.insert(target + random.below(mutated.length() - target + 1), random.any(SPECIAL_SEQUENCES));
         }
-        return coded.toString();
+        return mutated.toString();
     }
 
     static RequestText chunked(String line, RandomChoices random) {

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * @param network how the nodes were connected
  * @param longestPauseMillis the longest scheduling stall of this process, which shows an overloaded machine
  * @param operations operation counts by type and outcome
- * @param notMade the fault types that this machine does not support, with the reasons
+ * @param strikes the injected faults
+ * @param notMade the skipped fault types, which this machine does not support, with the reasons
  * @param backup present if the run included a backup
  * @param verdict whether the history is linearizable
  * @param data the cluster directory, which contains the logs

@@ -164,7 +164,7 @@ final class Torture {
         return new Report(
                 plan.seed(),
                 command(),
-                environment.network().canCut() ? "network namespaces" : "loopback",
+                environment.network().supportsPartitions() ? "network namespaces" : "loopback",
                 stalls.longestPauseMillis(),
                 operations,
                 scheduler.reports(),

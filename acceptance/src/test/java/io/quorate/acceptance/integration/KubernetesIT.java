@@ -99,7 +99,7 @@ class KubernetesIT {
         List<String> places =
                 IntStream.range(0, 2 * PODS.size()).mapToObj(i -> "p" + i).toList();
         Iterator<String> free = places.iterator();
-        try (Namespaces network = Namespaces.make(RunTag.ofThisProcess(), places)) {
+        try (Namespaces network = Namespaces.create(RunTag.ofThisProcess(), places)) {
             for (String pod : PODS) {
                 start(pod, network, free.next(), pod);
             }

@@ -34,7 +34,7 @@ final class WanLink implements AutoCloseable {
     final Programs programs = new Programs();
     volatile boolean cut;
 
-    private final Namespaces network = Namespaces.make(RunTag.ofThisProcess(), List.of("eu", "us"));
+    private final Namespaces network = Namespaces.create(RunTag.ofThisProcess(), List.of("eu", "us"));
     private final ScheduledExecutorService delay = Executors.newSingleThreadScheduledExecutor();
 
     WanLink() throws IOException {

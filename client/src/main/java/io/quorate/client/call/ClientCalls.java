@@ -189,8 +189,8 @@ public final class ClientCalls {
      * spreads the load.
      */
     public static Bytes routeOf(Bytes prefix) {
-        boolean ofOnePartition = new Partitioning(2).ofAll(prefix).isPresent();
-        return ofOnePartition ? prefix : Bytes.utf8(randomKey());
+        boolean singlePartition = new Partitioning(2).ofAll(prefix).isPresent();
+        return singlePartition ? prefix : Bytes.utf8(randomKey());
     }
 
     private static String randomKey() {

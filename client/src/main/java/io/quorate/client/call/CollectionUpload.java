@@ -22,13 +22,13 @@ import java.util.UUID;
 /** Sends a collection in parts, each of which is a call. Not thread-safe. */
 public final class CollectionUpload {
 
-    /** Few enough that a part fits into a log entry even if each element changes other pages. */
+    /** A part of this size fits into a log entry even if each element changes different pages. */
     private static final int PART_ELEMENTS = 500;
 
-    /** A larger element is a part of its own. */
+    /** A larger element is sent in a separate part. */
     private static final int PART_BYTES = 256 << 10;
 
-    /** An upload starts again if the cluster no longer has it, as when the response to its last part was lost. */
+    /** An upload is restarted if the cluster no longer has it, as when the response to its last part was lost. */
     private static final int MAX_UPLOADS = 3;
 
     private final CallRunner runner;
@@ -99,7 +99,7 @@ public final class CollectionUpload {
     private final class Part implements Retryable<BulkResult> {
         private final WireRequest request;
         private final boolean isLast;
-        private Refusal last = Refusal.unreached(ReadState.NO_TIME);
+        private Refusal last = Refusal.unreached(ReadState.DEADLINE_EXPIRED);
         private boolean mayBeApplied;
 
         Part(WireRequest request, boolean isLast) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the errors of a read, or of another call that is safe to retry, across attempts. */
 final class ReadState<T> {
-    static final String NO_TIME = "The deadline expired before a worker could be contacted.";
+    static final String DEADLINE_EXPIRED = "The deadline expired before a worker could be contacted.";
 
     private final Function<Refusal, T> notServed;
     private @Nullable Refusal last;
@@ -59,6 +59,6 @@ final class ReadState<T> {
 
     /** Returns the result when there are no more attempts. */
     T finalResult() {
-        return notServed.apply(last == null ? Refusal.unreached(NO_TIME) : last);
+        return notServed.apply(last == null ? Refusal.unreached(DEADLINE_EXPIRED) : last);
     }
 }

@@ -21,16 +21,16 @@ import java.util.Optional;
  * Outcomes are stored in the items; the call's result is the error that left some unfinished, if any.
  */
 final class RetryableBulkWrite implements Retryable<Optional<Refusal>> {
-    private static final Refusal NO_TIME = Refusal.unreached(ReadState.NO_TIME);
+    private static final Refusal DEADLINE_EXPIRED = Refusal.unreached(ReadState.DEADLINE_EXPIRED);
 
     private List<Item> pending;
-    private Refusal last = NO_TIME;
+    private Refusal last = DEADLINE_EXPIRED;
 
     /** A command and its outcome so far. Once in doubt, it never becomes {@link BulkResult.NotApplied} again. */
     static final class Item {
         final Bytes key;
         final String json;
-        BulkResult result = new BulkResult.NotApplied(NO_TIME);
+        BulkResult result = new BulkResult.NotApplied(DEADLINE_EXPIRED);
 
         Item(Command command) {
             this.key = command.key();

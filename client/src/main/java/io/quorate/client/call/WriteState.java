@@ -62,7 +62,7 @@ final class WriteState<T> {
         if (inDoubt != null) {
             return unknown.apply(idempotencyKey, unknown(inDoubt));
         }
-        return notApplied.apply(last == null ? Refusal.unreached(ReadState.NO_TIME) : last);
+        return notApplied.apply(last == null ? Refusal.unreached(ReadState.DEADLINE_EXPIRED) : last);
     }
 
     /** Returns the result of a write that was never sent. */

@@ -10,36 +10,36 @@ import java.util.OptionalLong;
 /** A parsed JSON value. The accessors return empty if a member is missing or has another type. */
 public sealed interface Json {
     /** An object with unique member names. */
-    record Members(Map<String, Json> members) implements Json {}
+    record ObjectValue(Map<String, Json> members) implements Json {}
 
     /** An array. */
-    record Elements(List<Json> elements) implements Json {}
+    record ArrayValue(List<Json> elements) implements Json {}
 
     /** A string. */
-    record Text(String text) implements Json {}
+    record StringValue(String text) implements Json {}
 
     /** A number in its original notation. */
-    record Numeral(String digits) implements Json {}
+    record NumberValue(String digits) implements Json {}
 
     record Bool(boolean value) implements Json {}
 
     record Null() implements Json {}
 
     default Optional<Json> member(String name) {
-        return this instanceof Members object
+        return this instanceof ObjectValue object
                 ? Optional.ofNullable(object.members().get(name))
                 : Optional.empty();
     }
 
     default Optional<String> text(String name) {
         return member(name)
-                .flatMap(value -> value instanceof Text string ? Optional.of(string.text()) : Optional.empty());
+                .flatMap(value -> value instanceof StringValue string ? Optional.of(string.text()) : Optional.empty());
     }
 
     /** Returns the member if it is a 64-bit integer. */
     default OptionalLong number(String name) {
         try {
-            return member(name).orElse(null) instanceof Numeral number
+            return member(name).orElse(null) instanceof NumberValue number
                     ? OptionalLong.of(Long.parseLong(number.digits()))
                     : OptionalLong.empty();
         } catch (NumberFormatException notAnInteger) {
@@ -48,29 +48,30 @@ public sealed interface Json {
     }
 
     default Optional<Boolean> bool(String name) {
-        return member(name)
-                .flatMap(value -> value instanceof Bool truth ? Optional.of(truth.value()) : Optional.empty());
+        return member(name).flatMap(value -> value instanceof Bool bool ? Optional.of(bool.value()) : Optional.empty());
     }
 
     default List<Json> elements(String name) {
-        return member(name).orElse(null) instanceof Elements array ? array.elements() : List.of();
+        return member(name).orElse(null) instanceof ArrayValue array ? array.elements() : List.of();
     }
 
     default Map<String, Json> members(String name) {
-        return member(name).orElse(null) instanceof Members object ? object.members() : Map.of();
+        return member(name).orElse(null) instanceof ObjectValue object ? object.members() : Map.of();
     }
 
     /** Converts objects to maps, arrays to lists, and strings and numbers to strings. Other values stay as they are. */
     default Object plain() {
-        if (this instanceof Members object) {
+        if (this instanceof ObjectValue object) {
             Map<String, Object> members = new HashMap<>();
             object.members().forEach((name, value) -> members.put(name, value.plain()));
             return members;
         }
-        if (this instanceof Elements array) {
+        if (this instanceof ArrayValue array) {
             return array.elements().stream().map(Json::plain).toList();
         }
-        return this instanceof Text string ? string.text() : this instanceof Numeral number ? number.digits() : this;
+        return this instanceof StringValue string
+                ? string.text()
+                : this instanceof NumberValue number ? number.digits() : this;
     }
 
     /** Returns the text as a JSON string literal. */

@@ -58,7 +58,7 @@ public final class JsonReader {
         return switch (peek()) {
             case '{' -> members(depth + 1);
             case '[' -> elements(depth + 1);
-            case '"' -> new Json.Text(string());
+            case '"' -> new Json.StringValue(string());
             case 't' -> literal("true", new Json.Bool(true));
             case 'f' -> literal("false", new Json.Bool(false));
             case 'n' -> literal("null", new Json.Null());
@@ -71,7 +71,7 @@ public final class JsonReader {
         Map<String, Json> members = new LinkedHashMap<>();
         at++;
         if (skipSpaceAnd('}')) {
-            return new Json.Members(members);
+            return new Json.ObjectValue(members);
         }
         do {
             skipSpace();
@@ -81,7 +81,7 @@ public final class JsonReader {
             require(members.put(name, value(depth)) == null);
         } while (skipSpaceAnd(','));
         require(skipSpaceAnd('}'));
-        return new Json.Members(members);
+        return new Json.ObjectValue(members);
     }
 
     private Json elements(int depth) throws MalformedException {
@@ -89,13 +89,13 @@ public final class JsonReader {
         List<Json> elements = new ArrayList<>();
         at++;
         if (skipSpaceAnd(']')) {
-            return new Json.Elements(elements);
+            return new Json.ArrayValue(elements);
         }
         do {
             elements.add(value(depth));
         } while (skipSpaceAnd(','));
         require(skipSpaceAnd(']'));
-        return new Json.Elements(elements);
+        return new Json.ArrayValue(elements);
     }
 
     private Json literal(String literal, Json value) throws MalformedException {
@@ -108,7 +108,7 @@ public final class JsonReader {
         Matcher number = NUMBER.matcher(text).region(at, text.length());
         require(number.lookingAt());
         at = number.end();
-        return new Json.Numeral(number.group());
+        return new Json.NumberValue(number.group());
     }
 
     private String string() throws MalformedException {

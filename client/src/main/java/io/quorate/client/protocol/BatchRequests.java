@@ -26,7 +26,7 @@ public final class BatchRequests {
     public static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     /** An entity tag that matches no key, for a condition with an empty list of revisions. */
-    private static final String NO_TAG = "\"\"";
+    private static final String UNMATCHABLE_ETAG = "\"\"";
 
     private static final String PATH = "/batch";
 
@@ -118,7 +118,10 @@ public final class BatchRequests {
 
     private static void append(StringBuilder json, Condition condition) {
         KeyRequests.addCondition(
-                condition, NO_TAG, tags -> append(json, "ifMatch", tags), tags -> append(json, "ifNoneMatch", tags));
+                condition,
+                UNMATCHABLE_ETAG,
+                tags -> append(json, "ifMatch", tags),
+                tags -> append(json, "ifNoneMatch", tags));
     }
 
     private static void append(StringBuilder json, Value value) {

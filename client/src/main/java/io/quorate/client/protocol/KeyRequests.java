@@ -32,10 +32,10 @@ public final class KeyRequests {
 
     private static final String KV = "/kv/";
 
-    private static final String LINES = "application/x-ndjson";
+    private static final String NDJSON = "application/x-ndjson";
 
     /** A weak entity tag, which never matches, for a condition with an empty list of revisions. */
-    private static final String NO_TAG = "W/\"0-0\"";
+    private static final String UNMATCHABLE_ETAG = "W/\"0-0\"";
 
     private KeyRequests() {}
 
@@ -80,12 +80,12 @@ public final class KeyRequests {
 
     /** Encodes the request that starts a watch, or resumes it from a position. */
     public static WireRequest watch(Bytes prefix, Optional<String> from, boolean values) {
-        String begin = from.map(position -> "&from=" + UriEncoding.encode(Bytes.utf8(position)))
+        String start = from.map(position -> "&from=" + UriEncoding.encode(Bytes.utf8(position)))
                 .orElse("");
         return new WireRequest(
                 "GET",
-                "/watch?prefix=" + UriEncoding.encode(prefix) + "&values=" + values + begin,
-                Map.of(Header.ACCEPT, LINES),
+                "/watch?prefix=" + UriEncoding.encode(prefix) + "&values=" + values + start,
+                Map.of(Header.ACCEPT, NDJSON),
                 Optional.empty());
     }
 
@@ -135,7 +135,7 @@ public final class KeyRequests {
         Map<String, String> headers = new LinkedHashMap<>();
         addCondition(
                 condition,
-                NO_TAG,
+                UNMATCHABLE_ETAG,
                 tags -> headers.put(Header.IF_MATCH, tags),
                 tags -> headers.put(Header.IF_NONE_MATCH, tags));
         return headers;
@@ -186,16 +186,16 @@ public final class KeyRequests {
     /**
      * Passes the entity tags of a condition to the matching consumer. An unconditional write calls neither.
      *
-     * @param noTag a tag that matches no key, for a condition with an empty list of revisions
+     * @param unmatchableTag a tag that matches no key, for a condition with an empty list of revisions
      */
     static void addCondition(
-            Condition condition, String noTag, Consumer<String> ifMatch, Consumer<String> ifNoneMatch) {
+            Condition condition, String unmatchableTag, Consumer<String> ifMatch, Consumer<String> ifNoneMatch) {
         if (condition instanceof Condition.Exists) {
             ifMatch.accept("*");
         } else if (condition instanceof Condition.Absent) {
             ifNoneMatch.accept("*");
         } else if (condition instanceof Condition.AnyOf any) {
-            ifMatch.accept(any.revisions().isEmpty() ? noTag : tags(any.revisions()));
+            ifMatch.accept(any.revisions().isEmpty() ? unmatchableTag : tags(any.revisions()));
         } else if (condition instanceof Condition.NoneOf none
                 && !none.revisions().isEmpty()) {
             ifNoneMatch.accept(tags(none.revisions()));

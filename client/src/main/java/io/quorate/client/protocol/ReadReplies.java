@@ -126,18 +126,18 @@ public final class ReadReplies {
     /**
      * Parses a page of a listing.
      *
-     * @param begin the cursor of the request; an empty page that repeats it is rejected, because it would cause an
+     * @param start the cursor of the request; an empty page that repeats it is rejected, because it would cause an
      *     endless loop
      */
-    public static Optional<PageResult> page(WireReply.Response response, Optional<String> begin) {
+    public static Optional<PageResult> page(WireReply.Response response, Optional<String> start) {
         return body(response)
-                .filter(body -> body.member("items").orElse(null) instanceof Json.Elements)
+                .filter(body -> body.member("items").orElse(null) instanceof Json.ArrayValue)
                 .filter(body ->
                         body.member("cursor").isPresent() == body.text("cursor").isPresent())
                 .flatMap(body -> items(body).map(items -> new PageResult.Page(items, body.text("cursor"))))
                 .filter(page -> !page.items().isEmpty()
                         || page.cursor().isEmpty()
-                        || !page.cursor().equals(begin))
+                        || !page.cursor().equals(start))
                 .map(PageResult.class::cast);
     }
 

@@ -20,27 +20,27 @@ class JsonReaderTest {
 
         assertThat(json.elements("a"))
                 .containsExactly(
-                        new Json.Numeral("1"),
-                        new Json.Numeral("-0.5e+3"),
+                        new Json.NumberValue("1"),
+                        new Json.NumberValue("-0.5e+3"),
                         new Json.Bool(true),
                         new Json.Bool(false),
                         new Json.Null(),
-                        new Json.Text("x"));
-        assertThat(json.member("b")).contains(new Json.Members(Map.of()));
-        assertThat(json.member("")).contains(new Json.Elements(List.of()));
+                        new Json.StringValue("x"));
+        assertThat(json.member("b")).contains(new Json.ObjectValue(Map.of()));
+        assertThat(json.member("")).contains(new Json.ArrayValue(List.of()));
     }
 
     @Test
     void escapesAreDecoded() {
         assertThat(read("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e4\\uD83D\\ude00 ä😀\""))
-                .isEqualTo(new Json.Text("\"\\/\b\f\n\r\tä😀 ä😀"));
+                .isEqualTo(new Json.StringValue("\"\\/\b\f\n\r\tä😀 ä😀"));
     }
 
     @Test
     void quotedStringsRoundTrip() {
         String text = "\"quotes\" \\ \u0000\u001f\n ä😀";
 
-        assertThat(read(Json.quoted(text))).isEqualTo(new Json.Text(text));
+        assertThat(read(Json.quoted(text))).isEqualTo(new Json.StringValue(text));
     }
 
     @ParameterizedTest

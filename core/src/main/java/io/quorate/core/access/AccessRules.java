@@ -194,7 +194,7 @@ public record AccessRules(
         return new AccessRules(version, security, roles, users, updated);
     }
 
-    /** Returns these rules with the version that follows that of the given rules. */
+    /** Returns these rules with the next version after {@code previous}. */
     public AccessRules succeeding(AccessRules previous) {
         return new AccessRules(previous.version + 1, security, roles, users, tokens);
     }

@@ -29,9 +29,9 @@ public record Grant(Kind kind, String prefix) {
     /** Parses the format of {@link #text}. */
     public static Optional<Grant> parse(String text) {
         int colon = text.indexOf(':');
-        String word = colon < 0 ? text : text.substring(0, colon);
+        String kindName = colon < 0 ? text : text.substring(0, colon);
         for (Kind kind : Kind.values()) {
-            if (word.equals(kind.name().toLowerCase(Locale.ROOT)) && kind.hasPrefix() == colon >= 0) {
+            if (kindName.equals(kind.name().toLowerCase(Locale.ROOT)) && kind.hasPrefix() == colon >= 0) {
                 return Optional.of(new Grant(kind, text.substring(colon < 0 ? text.length() : colon + 1)));
             }
         }
@@ -44,7 +44,7 @@ public record Grant(Kind kind, String prefix) {
     }
 
     public String text() {
-        String word = kind.name().toLowerCase(Locale.ROOT);
-        return kind.hasPrefix() ? word + ':' + prefix : word;
+        String kindName = kind.name().toLowerCase(Locale.ROOT);
+        return kind.hasPrefix() ? kindName + ':' + prefix : kindName;
     }
 }

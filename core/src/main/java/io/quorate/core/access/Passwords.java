@@ -15,7 +15,7 @@ public final class Passwords {
     /** Returns a sentence that explains why the password is invalid, or empty if it is valid. */
     public static Optional<String> problem(String password) {
         int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-        if (isGarbled(password)) {
+        if (hasEncodingError(password)) {
             return Optional.of("The password contains U+FFFD, NUL or an unpaired surrogate, so it was probably decoded"
                     + " with the wrong encoding. Provide it in UTF-8.");
         }
@@ -25,7 +25,7 @@ public final class Passwords {
     }
 
     /** Whether the password appears to be wrongly decoded. Any invalid UTF-8 byte would match a U+FFFD in it. */
-    public static boolean isGarbled(String password) {
+    public static boolean hasEncodingError(String password) {
         return password.codePoints()
                 .anyMatch(code -> code == REPLACEMENT || code == 0 || Character.getType(code) == Character.SURROGATE);
     }

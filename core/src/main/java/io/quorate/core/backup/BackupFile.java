@@ -34,7 +34,7 @@ public sealed interface BackupFile {
      * @param clockOffset the clock offset of that entry
      * @param takenMillis when the backup finished, by the worker's clock
      */
-    record FullCopy(
+    record FullBackup(
             String name,
             long bytes,
             int partCount,
@@ -44,8 +44,8 @@ public sealed interface BackupFile {
             ClockOffset clockOffset,
             long takenMillis)
             implements BackupFile {
-        public FullCopy with(ClockOffset offset) {
-            return new FullCopy(name, bytes, partCount, partition, position, logTimeMillis, offset, takenMillis);
+        public FullBackup with(ClockOffset offset) {
+            return new FullBackup(name, bytes, partCount, partition, position, logTimeMillis, offset, takenMillis);
         }
 
         public static String part(String name, int number) {

@@ -1,6 +1,6 @@
 package io.quorate.core.backup;
 
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.cluster.LogPosition;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 public final class Coverage {
     /** A full backup, and the entry ranges (by term) that lead from it to a position. */
-    public record Chain(FullCopy copy, Map<Long, EntryRange> ranges) {
+    public record Chain(FullBackup base, Map<Long, EntryRange> ranges) {
         public boolean contains(LogPosition position) {
             EntryRange own = ranges.get(position.term());
             return own != null && own.contains(position);
@@ -34,7 +34,7 @@ public final class Coverage {
 
     /** @param ranges by first entry; adjacent or overlapping ranges of a term are merged */
     private record Partition(
-            NavigableMap<LogPosition, FullCopy> copies, NavigableMap<LogPosition, EntryRange> ranges) {}
+            NavigableMap<LogPosition, FullBackup> fullBackups, NavigableMap<LogPosition, EntryRange> ranges) {}
 
     private final Map<Integer, Partition> partitions = new TreeMap<>();
 
@@ -44,13 +44,13 @@ public final class Coverage {
 
     public void add(BackupFile file) {
         switch (file) {
-            case FullCopy copy ->
-                of(copy.partition())
-                        .copies()
+            case FullBackup backup ->
+                of(backup.partition())
+                        .fullBackups()
                         .merge(
-                                copy.position(),
-                                copy,
-                                BinaryOperator.maxBy(Comparator.comparingLong(FullCopy::takenMillis)));
+                                backup.position(),
+                                backup,
+                                BinaryOperator.maxBy(Comparator.comparingLong(FullBackup::takenMillis)));
             case Increment increment -> increment.ranges().forEach(this::merge);
         }
     }
@@ -62,11 +62,11 @@ public final class Coverage {
                 .map(before -> before.upTo(range.last()))
                 .orElse(range);
         LogPosition next = new LogPosition(range.last().term(), range.last().index() + 1);
-        NavigableMap<LogPosition, EntryRange> touched = ranges.subMap(merged.first(), true, next, true);
-        if (!touched.isEmpty() && touched.lastEntry().getValue().contains(next)) {
-            merged = merged.upTo(touched.lastEntry().getValue().last());
+        NavigableMap<LogPosition, EntryRange> overlapping = ranges.subMap(merged.first(), true, next, true);
+        if (!overlapping.isEmpty() && overlapping.lastEntry().getValue().contains(next)) {
+            merged = merged.upTo(overlapping.lastEntry().getValue().last());
         }
-        touched.clear();
+        overlapping.clear();
         ranges.put(merged.first(), merged);
     }
 
@@ -81,19 +81,19 @@ public final class Coverage {
         Partition files = of(partition);
         Map<Long, EntryRange> ranges = new TreeMap<>();
         LogPosition at = end;
-        while (!files.copies().containsKey(at)) {
+        while (!files.fullBackups().containsKey(at)) {
             Optional<EntryRange> range = containing(files.ranges(), at);
             if (range.isEmpty()) {
                 return Optional.empty();
             }
-            LogPosition copied = files.copies().floorKey(at);
-            LogPosition from = copied != null && range.get().contains(copied)
-                    ? copied
+            LogPosition base = files.fullBackups().floorKey(at);
+            LogPosition from = base != null && range.get().contains(base)
+                    ? base
                     : range.get().after();
             ranges.put(at.term(), new EntryRange(partition, from, at));
             at = from;
         }
-        return Optional.of(new Chain(files.copies().get(at), ranges));
+        return Optional.of(new Chain(files.fullBackups().get(at), ranges));
     }
 
     /** Whether every partition can be restored to the restore point. */
@@ -104,13 +104,13 @@ public final class Coverage {
     }
 
     /** Discards the full backups and ranges that precede the given full backup. */
-    public void discardBefore(FullCopy copy) {
-        Partition files = of(copy.partition());
-        files.copies().headMap(copy.position()).clear();
-        files.ranges().values().removeIf(range -> range.last().compareTo(copy.position()) < 0);
+    public void discardBefore(FullBackup backup) {
+        Partition files = of(backup.partition());
+        files.fullBackups().headMap(backup.position()).clear();
+        files.ranges().values().removeIf(range -> range.last().compareTo(backup.position()) < 0);
     }
 
-    public Optional<FullCopy> newestCopy(int partition) {
-        return Optional.ofNullable(of(partition).copies().lastEntry()).map(Map.Entry::getValue);
+    public Optional<FullBackup> newestFullBackup(int partition) {
+        return Optional.ofNullable(of(partition).fullBackups().lastEntry()).map(Map.Entry::getValue);
     }
 }

@@ -4,7 +4,7 @@ package io.quorate.core.cluster;
  * An incarnation identifies one startup of a worker from one disk. It combines a startup count with a random nonce.
  *
  * <p>The count exposes a stale disk (a copy of the data directory) that was started less often than the original. The
- * nonce exposes a copy that was started equally often, which would otherwise pass for the registered process.
+ * nonce exposes a copy that was started equally often, which would otherwise be mistaken for the registered process.
  */
 public final class Incarnation {
     private static final int NONCE_BITS = 20;

@@ -26,7 +26,7 @@ public final class SteadyClock {
         if (Math.abs(step) <= TOLERANCE_MILLIS) {
             return 0;
         }
-        // A step that is undone leaves no remainder.
+        // A step that is reverted leaves no residual offset.
         steppedMillis = Math.abs(steppedMillis + step) <= TOLERANCE_MILLIS ? 0 : steppedMillis + step;
         return step;
     }
@@ -36,13 +36,13 @@ public final class SteadyClock {
         return steppedMillis;
     }
 
-    /** The size of a clock difference for a message, to the second, such as {@code 1h30m5s}. */
+    /** Formats a clock difference, rounded to seconds, such as {@code 1h30m5s}. */
     public static String size(long millis) {
         long seconds = Math.round(Math.abs(millis) / 1e3);
         return Duration.ofSeconds(seconds).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }
 
-    /** A step for a message, such as {@code forward by 1h}. */
+    /** Formats a clock step, such as {@code forward by 1h}. */
     public static String describe(long stepMillis) {
         return (stepMillis > 0 ? "forward by " : "back by ") + size(stepMillis);
     }

@@ -66,9 +66,9 @@ import java.util.function.Consumer;
  */
 final class ActiveController {
     /** On an idle cluster, balancing runs every CHECK_INTERVAL, plus one interval for each this many partitions. */
-    private static final int PARTITIONS_PER_BALANCE_PAUSE = 4_096;
+    private static final int PARTITIONS_PER_BALANCE_INTERVAL = 4_096;
 
-    private static final long BALANCE_PAUSE_MILLIS = 200;
+    private static final long MIN_BALANCE_INTERVAL_MILLIS = 200;
 
     private final ControllerSettings settings;
     private final ClusterState state;
@@ -424,8 +424,8 @@ final class ActiveController {
     }
 
     private void balance(Now now, MetadataBatch batch) {
-        boolean soon = balanceNeeded && now.hasElapsed(lastBalanceNanos, BALANCE_PAUSE_MILLIS);
-        long pause = settings.checkIntervalMillis() * (1 + state.partitions().size() / PARTITIONS_PER_BALANCE_PAUSE);
+        boolean soon = balanceNeeded && now.hasElapsed(lastBalanceNanos, MIN_BALANCE_INTERVAL_MILLIS);
+        long pause = settings.checkIntervalMillis() * (1 + state.partitions().size() / PARTITIONS_PER_BALANCE_INTERVAL);
         if (batch.isEmpty() && (soon || now.hasElapsed(lastBalanceNanos, pause))) {
             lastBalanceNanos = now.monotonicNanos();
             balanceNeeded = false;

@@ -84,24 +84,24 @@ final class ChangePlanner {
         PartitionTracker tracker = partitions.tracker(partition.partition());
         boolean recoverable = workers.canElect(partition);
         Configuration current = partition.effectiveConfiguration();
-        Configuration goal = recoverable ? goal(partition) : current;
-        List<Member> receivers = without(goal, current);
+        Configuration target = recoverable ? target(partition) : current;
+        List<Member> newMembers = without(target, current);
         int missing = Math.max(
                 0,
                 hypothetical.settings().orElseThrow().replicas()
-                        - (int) goal.members().stream()
+                        - (int) target.members().stream()
                                 .filter(member -> !workers.lost(member) && !workers.drained(member))
                                 .count());
-        ChangePlan.Writes writes = recoverable ? writes(current, goal) : ChangePlan.Writes.WAIT_FOR_RETURN;
-        if (goal.equals(current) && missing == 0 && writes == ChangePlan.Writes.GO_ON) {
+        ChangePlan.Writes writes = recoverable ? writes(current, target) : ChangePlan.Writes.WAIT_FOR_RETURN;
+        if (target.equals(current) && missing == 0 && writes == ChangePlan.Writes.GO_ON) {
             return Optional.empty();
         }
         return Optional.of(new ChangePlan.Step(
                 partition.partition(),
-                without(current, goal).stream().map(Member::worker).toList(),
-                receivers.stream().map(Member::worker).toList(),
-                receivers.stream()
-                        .mapToLong(receiver -> bytesLeft(partition, tracker, receiver))
+                without(current, target).stream().map(Member::worker).toList(),
+                newMembers.stream().map(Member::worker).toList(),
+                newMembers.stream()
+                        .mapToLong(newMember -> bytesLeft(partition, tracker, newMember))
                         .sum(),
                 writes,
                 missing));
@@ -111,12 +111,12 @@ final class ChangePlanner {
      * Returns the configuration after the current move and the next one. It counts as load for the remaining
      * partitions.
      */
-    private Configuration goal(PartitionState partition) {
+    private Configuration target(PartitionState partition) {
         Configuration next = partition.targetConfiguration();
-        Configuration goal =
+        Configuration target =
                 replacement.desired(with(partition, next), new MetadataBatch()).orElse(next);
-        index.update(with(partition, goal));
-        return goal;
+        index.update(with(partition, target));
+        return target;
     }
 
     /** Returns the partition with this configuration, and without its leader if that worker is leaving. */
@@ -132,21 +132,21 @@ final class ChangePlanner {
                 Optional.empty());
     }
 
-    private ChangePlan.Writes writes(Configuration current, Configuration goal) {
+    private ChangePlan.Writes writes(Configuration current, Configuration target) {
         if (workers.canCommit(current)) {
             return ChangePlan.Writes.GO_ON;
         }
-        return workers.canCommit(goal) ? ChangePlan.Writes.WAIT_FOR_COPY : ChangePlan.Writes.WAIT_FOR_WORKERS;
+        return workers.canCommit(target) ? ChangePlan.Writes.WAIT_FOR_COPY : ChangePlan.Writes.WAIT_FOR_WORKERS;
     }
 
-    private static long bytesLeft(PartitionState partition, PartitionTracker tracker, Member receiver) {
+    private static long bytesLeft(PartitionState partition, PartitionTracker tracker, Member newMember) {
         long size = tracker.reports.values().stream()
                 .mapToLong(PartitionReport::sizeBytes)
                 .reduce(0, Math::max);
-        int percent = tracker.peer(partition, receiver)
+        int percent = tracker.peer(partition, newMember)
                 .map(peer -> peer.close() ? 100 : Math.max(0, peer.snapshotPercent()))
                 .orElse(0);
-        return partition.configuration().contains(receiver) ? 0 : size * (100 - percent) / 100;
+        return partition.configuration().contains(newMember) ? 0 : size * (100 - percent) / 100;
     }
 
     private static List<Member> without(Configuration all, Configuration some) {

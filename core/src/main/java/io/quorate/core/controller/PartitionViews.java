@@ -107,7 +107,7 @@ final class PartitionViews {
         }
         return noQuorum(partition)
                 .or(() -> damage(partition, tracker))
-                .or(() -> shortage(partition, replicas, target))
+                .or(() -> underReplication(partition, replicas, target))
                 .map(detail -> new Condition("under-replicated", detail))
                 .orElse(new Condition("healthy", ""));
     }
@@ -129,8 +129,8 @@ final class PartitionViews {
         }
         // Replies to the fence of the current term do not count for the next term.
         SortedSet<String> awaited = awaited(partition, Optional.empty());
-        String silent = "its leader " + leader.worker() + " is unreachable";
-        return new Condition("stuck", awaited.isEmpty() ? silent : silent + ", and " + electionNeeds(awaited));
+        String cause = "its leader " + leader.worker() + " is unreachable";
+        return new Condition("stuck", awaited.isEmpty() ? cause : cause + ", and " + electionNeeds(awaited));
     }
 
     private static String electionNeeds(SortedSet<String> awaited) {
@@ -158,7 +158,7 @@ final class PartitionViews {
                 : Optional.of("the replica on " + damaged + " is partly unreadable and is being replaced");
     }
 
-    private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int target) {
+    private Optional<String> underReplication(PartitionState partition, List<ReplicaView> replicas, int target) {
         if (count(replicas, ReplicaView::healthy) >= target) {
             return Optional.empty();
         }

@@ -93,14 +93,14 @@ final class Salvage {
         List<SurvivingReplicas> affected = affected(now);
         List<String> onStaleDisks =
                 staleHeartbeats(now).stream().map(Heartbeat::worker).toList();
-        Stream<String> silent = state.workers().keySet().stream()
+        Stream<String> unreachable = state.workers().keySet().stream()
                 .flatMap(id -> workers.memberOf(id).stream())
                 .filter(member -> !workers.alive(member))
                 .map(Member::worker);
         return new SalvagePlan(
                 isRequired() ? SalvageRecord.Kind.CONTROLLERS : SalvageRecord.Kind.REPLICAS,
                 problem(affected, now),
-                Stream.concat(silent, affected.stream().flatMap(SurvivingReplicas::missingWorkers))
+                Stream.concat(unreachable, affected.stream().flatMap(SurvivingReplicas::missingWorkers))
                         .filter(id -> !onStaleDisks.contains(id))
                         .distinct()
                         .sorted()

@@ -34,7 +34,7 @@ final class SurvivingReplicas {
 
     /**
      * @param stale whether the controller's state may be missing committed commands
-     * @param staleReplicas replicas on stale disks; they prove nothing, but their logs count as survivors
+     * @param staleReplicas replicas on stale disks; they count toward no quorum, but their logs may be salvaged
      */
     SurvivingReplicas(
             int partition,

@@ -118,7 +118,7 @@ final class Upgrades {
                     + " in a few seconds.");
         }
         List<String> causes = new ArrayList<>();
-        List<String> silentWorkers = new ArrayList<>();
+        List<String> unreachableWorkers = new ArrayList<>();
         software(group, leaving).forEach((node, software) -> {
             String id = node.substring(node.indexOf(' ') + 1);
             if (!software.equals(Software.UNKNOWN)) {
@@ -126,16 +126,16 @@ final class Upgrades {
                     causes.add(node + " runs an older release, " + software.version() + ": upgrade it");
                 }
             } else if (node.startsWith(WORKER)) {
-                silentWorkers.add(id);
+                unreachableWorkers.add(id);
             } else {
                 causes.add(node + " is not responding: start it or, if it is permanently lost, run 'quorate"
                         + " controller remove " + id + "'");
             }
         });
-        if (!silentWorkers.isEmpty()) {
-            causes.add("there is no heartbeat from " + WORKER + String.join(", " + WORKER, silentWorkers)
+        if (!unreachableWorkers.isEmpty()) {
+            causes.add("there is no heartbeat from " + WORKER + String.join(", " + WORKER, unreachableWorkers)
                     + ": start each or, if it is permanently lost, run 'quorate forget "
-                    + String.join(" ", silentWorkers) + "'");
+                    + String.join(" ", unreachableWorkers) + "'");
         }
         return causes.isEmpty()
                 ? Optional.empty()

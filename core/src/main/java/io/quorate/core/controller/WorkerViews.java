@@ -50,7 +50,7 @@ final class WorkerViews {
                 worker.incarnation(),
                 worker.zone(),
                 status(tracker, state.drained().contains(worker.id())),
-                Math.max(0, now.millisSince(tracker.silentSinceNanos)),
+                Math.max(0, now.millisSince(tracker.lastHeartbeatNanos)),
                 Math.min(MAX_PHI, tracker.detector.phi(now.monotonicNanos())),
                 tracker.skewMillis,
                 leads.getOrDefault(worker.id(), 0),

@@ -19,7 +19,7 @@ import static io.quorate.core.wire.Codecs.ZIGZAG;
 
 import io.quorate.api.Limits;
 import io.quorate.core.backup.BackupFile;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.BackupState;
@@ -64,12 +64,12 @@ public final class BackupCodecV1 {
         Codec<BackupFile> rest = union(
                 "backup file kind",
                 variant(0, Increment.class, f -> new Increment(name, bytes, f.field(RANGES, Increment::ranges))),
-                variant(1, FullCopy.class, f -> fullCopy(name, bytes, f))
+                variant(1, FullBackup.class, f -> fullBackup(name, bytes, f))
                         .when(copy -> copy.clockOffset().isNone()),
                 variant(
                         2,
-                        FullCopy.class,
-                        f -> fullCopy(name, bytes, f).with(f.field(NON_ZERO_OFFSET, FullCopy::clockOffset))));
+                        FullBackup.class,
+                        f -> fullBackup(name, bytes, f).with(f.field(NON_ZERO_OFFSET, FullBackup::clockOffset))));
         return file.field(rest, whole -> whole);
     });
 
@@ -158,15 +158,15 @@ public final class BackupCodecV1 {
 
     private BackupCodecV1() {}
 
-    private static FullCopy fullCopy(String name, long bytes, Codec.Fields<FullCopy> f) {
-        return new FullCopy(
+    private static FullBackup fullBackup(String name, long bytes, Codec.Fields<FullBackup> f) {
+        return new FullBackup(
                 name,
                 bytes,
-                f.field(INT, FullCopy::partCount),
-                f.field(PARTITION, FullCopy::partition),
-                f.field(POSITION, FullCopy::position),
-                f.field(ZIGZAG, FullCopy::logTimeMillis),
+                f.field(INT, FullBackup::partCount),
+                f.field(PARTITION, FullBackup::partition),
+                f.field(POSITION, FullBackup::position),
+                f.field(ZIGZAG, FullBackup::logTimeMillis),
                 ClockOffset.NONE,
-                f.field(ZIGZAG, FullCopy::takenMillis));
+                f.field(ZIGZAG, FullBackup::takenMillis));
     }
 }

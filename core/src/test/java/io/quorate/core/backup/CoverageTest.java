@@ -32,7 +32,7 @@ class CoverageTest {
             Random random = new Random(seed);
             Coverage coverage = new Coverage();
             List<LogPosition> copies = List.of(any(random), any(random));
-            copies.forEach(at -> coverage.add(new BackupFile.FullCopy("", 0, 0, 0, at, 0, ClockOffset.NONE, 0)));
+            copies.forEach(at -> coverage.add(new BackupFile.FullBackup("", 0, 0, 0, at, 0, ClockOffset.NONE, 0)));
             Set<LogPosition> entries = new HashSet<>();
             for (int step = 0; step < 25; step++) {
                 LogPosition last = any(random);
@@ -49,7 +49,7 @@ class CoverageTest {
                         .toList();
                 LogPosition stop = walked.isEmpty() ? end : before(walked.getLast());
                 Optional<Coverage.Chain> chain = coverage.chainTo(0, end);
-                assertThat(chain.map(found -> found.copy().position()))
+                assertThat(chain.map(found -> found.base().position()))
                         .as("seed " + seed)
                         .isEqualTo(Optional.of(stop).filter(copies::contains));
                 chain.ifPresent(found -> assertThat(entries.stream().filter(found::contains))

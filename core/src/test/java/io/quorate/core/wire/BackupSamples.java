@@ -29,7 +29,7 @@ public final class BackupSamples {
             new BackupMessage.Stored(
                     -5,
                     List.of(
-                            new BackupFile.FullCopy("copies/1-2", 900, 1, 2, END, 17, ClockOffset.NONE, 18),
+                            new BackupFile.FullBackup("copies/1-2", 900, 1, 2, END, 17, ClockOffset.NONE, 18),
                             new BackupFile.Increment(
                                     "increments/1-2", 80, List.of(new EntryRange(2, new LogPosition(2, 650), END)))),
                     80,

@@ -172,7 +172,7 @@ final class MessageSamples {
         var append = new Replication.Append(3, 7, W1, POSITION, 310, List.of(), OptionalLong.of(TIME));
         var chunk = new Replication.SnapshotChunk(
                 3, 7, W1, 9, POSITION, TIME, Samples.OFFSET, 5, 2, true, false, Bytes.EMPTY);
-        var copy = new BackupFile.FullCopy("c", 900, 1, 2, POSITION, 17, Samples.OFFSET, 18);
+        var copy = new BackupFile.FullBackup("c", 900, 1, 2, POSITION, 17, Samples.OFFSET, 18);
         samples.put("replication-request-timed-append", new Message.ReplicationRequests(List.of(append)));
         samples.put("replication-request-clock-offset", new Message.ReplicationRequests(List.of(chunk)));
         samples.put(

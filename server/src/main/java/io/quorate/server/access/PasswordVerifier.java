@@ -180,7 +180,7 @@ public final class PasswordVerifier {
 
     private void cache(Check check) {
         boolean isNew = verified.put(digest(check.credentials(), check.hash()), true) == null;
-        if (isNew && Passwords.isGarbled(check.credentials().secret())) {
+        if (isNew && Passwords.hasEncodingError(check.credentials().secret())) {
             String user = check.credentials().user();
             LOG.warn(
                     "The password of user {} was set from input that was not UTF-8, so similar passwords are accepted"

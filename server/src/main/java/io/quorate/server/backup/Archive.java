@@ -3,7 +3,7 @@ package io.quorate.server.backup;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
@@ -217,7 +217,7 @@ public final class Archive {
      *
      * @param throttle called with the size of each chunk; it may block, or throw to abort the backup
      */
-    public FullCopy writeFullBackup(
+    public FullBackup writeFullBackup(
             int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer throttle) {
         String name = newName(FULL_BACKUPS);
         Deque<CompletableFuture<Integer>> writing = new ArrayDeque<>();
@@ -225,7 +225,7 @@ public final class Archive {
         long bytes = 0;
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ByteWriter part = nextPart(source, throttle); part.size() > 0; part = nextPart(source, throttle)) {
-                String partName = FullCopy.part(name, parts++);
+                String partName = FullBackup.part(name, parts++);
                 byte[] content = part.toArray();
                 writing.add(CompletableFuture.supplyAsync(() -> write(partName, content), writers));
                 bytes += writing.size() < MAX_CONCURRENT_PARTS
@@ -236,13 +236,13 @@ public final class Archive {
         } catch (RuntimeException failure) {
             // Without this cleanup, every retry would use up more of a nearly full target.
             try {
-                IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
+                IntStream.range(0, parts).forEach(number -> storage.delete(FullBackup.part(name, number)));
             } catch (BackupException cleanupFailure) {
                 failure.addSuppressed(cleanupFailure);
             }
             throw failure.getCause() instanceof BackupException cause ? cause : failure;
         }
-        return new FullCopy(
+        return new FullBackup(
                 name, bytes, parts, partition, position, logTimeMillis, ClockOffset.NONE, System.currentTimeMillis());
     }
 
@@ -266,14 +266,14 @@ public final class Archive {
     }
 
     /** Returns the records of a full backup by space and key, holding one part in memory at a time. */
-    Iterator<KeyRecord> records(FullCopy copy) {
+    Iterator<KeyRecord> records(FullBackup copy) {
         return copy.fileNames().stream()
                 .flatMap(part -> read(part, Archive::recordsOfPart).stream())
                 .iterator();
     }
 
     /** Returns the records of one space in key order. The parts after that space are not read. */
-    Iterator<KeyedRecord> records(FullCopy copy, Space space) {
+    Iterator<KeyedRecord> records(FullBackup copy, Space space) {
         return stream(records(copy))
                 .takeWhile(each -> each.space().compareTo(space) <= 0)
                 .filter(each -> each.space() == space)

@@ -1,7 +1,7 @@
 package io.quorate.server.backup;
 
 import io.quorate.core.backup.BackupFile;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
@@ -82,7 +82,7 @@ public final class Catalog {
 
     private BackupFile readBack(BackupFile file) {
         switch (file) {
-            case FullCopy copy -> archive.records(copy).forEachRemaining(_ -> {});
+            case FullBackup copy -> archive.records(copy).forEachRemaining(_ -> {});
             case Increment increment -> archive.entries(Stream.of(increment), (_, _) -> {});
         }
         return file;

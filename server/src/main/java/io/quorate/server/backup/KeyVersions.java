@@ -5,7 +5,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
@@ -54,7 +54,7 @@ public final class KeyVersions {
             }
         });
         catalog.files().forEach(file -> {
-            if (file instanceof FullCopy copy && copy.partition() == partition) {
+            if (file instanceof FullBackup copy && copy.partition() == partition) {
                 found.collect(copy, catalog.archive.records(copy, Space.KEYS));
             }
         });
@@ -76,7 +76,7 @@ public final class KeyVersions {
         }
     }
 
-    private void collect(FullCopy copy, Iterator<KeyedRecord> records) {
+    private void collect(FullBackup copy, Iterator<KeyedRecord> records) {
         for (int order = -1; order < 0 && records.hasNext(); ) {
             KeyedRecord each = copy.clockOffset().toWallTime(records.next());
             order = each.key().compareTo(key);

@@ -1,7 +1,7 @@
 package io.quorate.server.backup;
 
 import io.quorate.core.backup.BackupFile;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
@@ -37,7 +37,7 @@ public final class Pruning {
     private final Set<String> orphans = new HashSet<>();
 
     /** For each partition, the oldest full backup on which a retained restore point depends. */
-    private final Map<Integer, FullCopy> oldest = new HashMap<>();
+    private final Map<Integer, FullBackup> oldest = new HashMap<>();
 
     /** @param retained the first restore point to retain; all later ones in the catalog are retained too */
     public Pruning(Catalog catalog, RestorePoints.Restorable retained) {
@@ -72,17 +72,17 @@ public final class Pruning {
 
     private void retain(RestorePoint point) {
         for (int partition = 0; partition < point.positions().size(); partition++) {
-            FullCopy copy = catalog.coverage()
+            FullBackup copy = catalog.coverage()
                     .chainTo(partition, point.positions().get(partition))
                     .orElseThrow()
-                    .copy();
-            oldest.merge(partition, copy, BinaryOperator.minBy(Comparator.comparing(FullCopy::position)));
+                    .base();
+            oldest.merge(partition, copy, BinaryOperator.minBy(Comparator.comparing(FullBackup::position)));
         }
     }
 
     private boolean isNeeded(BackupFile file) {
         return switch (file) {
-            case FullCopy copy ->
+            case FullBackup copy ->
                 copy.equals(oldest.get(copy.partition())) || isAfterOldest(copy.partition(), copy.position());
             case Increment increment ->
                 increment.ranges().stream().anyMatch(range -> isAfterOldest(range.partition(), range.last()));
@@ -90,7 +90,7 @@ public final class Pruning {
     }
 
     private boolean isAfterOldest(int partition, LogPosition position) {
-        FullCopy copy = oldest.get(partition);
+        FullBackup copy = oldest.get(partition);
         return copy == null || position.compareTo(copy.position()) > 0;
     }
 

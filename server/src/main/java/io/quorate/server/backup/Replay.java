@@ -85,8 +85,8 @@ public final class Replay implements AutoCloseable {
 
         Partition(Coverage.Chain chain) {
             this.chain = chain;
-            this.logTimeMillis = chain.copy().logTimeMillis();
-            this.offset = chain.copy().clockOffset();
+            this.logTimeMillis = chain.base().logTimeMillis();
+            this.offset = chain.base().clockOffset();
         }
 
         boolean isExpired(Record record) {
@@ -136,7 +136,7 @@ public final class Replay implements AutoCloseable {
             archive.entries(catalog.increments(this::needs), this::apply);
             partitions.forEach((number, partition) -> {
                 // A catalog page may have been deleted since the chain was found.
-                if (partition.chain.copy().position().index() + partition.read.cardinality()
+                if (partition.chain.base().position().index() + partition.read.cardinality()
                         != point.positions().get(number).index()) {
                     throw gap(catalog, number);
                 }
@@ -178,7 +178,7 @@ public final class Replay implements AutoCloseable {
             return;
         }
         int offset = Math.toIntExact(
-                entry.index() - partition.chain.copy().position().index());
+                entry.index() - partition.chain.base().position().index());
         if (offset >= partition.read.length()) {
             partition.offset = entry.clockOffset();
         }
@@ -296,7 +296,7 @@ public final class Replay implements AutoCloseable {
             this.changes = changes;
             this.copy = partition.clears.containsKey(KeyRanges.ALL)
                     ? Collections.emptyIterator()
-                    : archive.records(partition.chain.copy(), changes.space);
+                    : archive.records(partition.chain.base(), changes.space);
             while (changes.next.isPresent() && changes.next.get().partition() < number) {
                 changes.advance();
             }
@@ -328,7 +328,7 @@ public final class Replay implements AutoCloseable {
             if (order < 0) {
                 return Optional.ofNullable(old)
                         .filter(each -> !partition.isCleared(
-                                each.key(), partition.chain.copy().position().index()));
+                                each.key(), partition.chain.base().position().index()));
             }
             changes.advance();
             dropped = own.map(Item::key)

@@ -183,7 +183,7 @@ final class BackedUpCluster {
                 .forEach(name -> spool.upload(name, archive).ifPresent(file -> stored.put(name, file)));
         for (int partition : round.toCopy()) {
             if (stored.values().stream()
-                    .noneMatch(file -> file instanceof BackupFile.FullCopy copy && copy.partition() == partition)) {
+                    .noneMatch(file -> file instanceof BackupFile.FullBackup copy && copy.partition() == partition)) {
                 var pairs = records(partition)
                         .map(each -> new KeyRecordsV1.KeyRecord(Space.KEYS, each.key(), each.record()));
                 BackupFile copy = archive.writeFullBackup(

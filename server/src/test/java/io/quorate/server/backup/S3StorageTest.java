@@ -7,7 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
@@ -64,7 +64,7 @@ class S3StorageTest {
         return new Archive("s3://bucket", storage(), new BackupFormatV1(Optional.empty()));
     }
 
-    private static FullCopy copyOfThreeParts(Archive archive) {
+    private static FullBackup copyOfThreeParts(Archive archive) {
         Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
         return archive.writeFullBackup(
@@ -88,7 +88,7 @@ class S3StorageTest {
         failAtFirst(attempts, status, code);
         Archive archive = archive();
 
-        FullCopy copy = copyOfThreeParts(archive);
+        FullBackup copy = copyOfThreeParts(archive);
 
         server.failures = _ -> Optional.empty();
         assertThat(archive.records(copy)).toIterable().hasSize(3);

@@ -32,7 +32,7 @@ public final class RedundancyCheck {
                 ? before.committedIndex
                 : replicas.committed(partition).last();
         seen.put(partition, new Seen(now, committedIndex, Set.copyOf(metadata.drained())));
-        if (before == null || !before.state.inLearningPhase() || !now.inLastPhase()) {
+        if (before == null || !before.state.inCatchUpPhase() || !now.inLastPhase()) {
             return;
         }
         boolean drains = before.state.configuration().members().stream()

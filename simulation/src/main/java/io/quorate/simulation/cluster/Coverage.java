@@ -258,7 +258,7 @@ public final class Coverage {
         addIf(steps, Step.ELECTION, election);
         addIf(steps, Step.MINORITY_FENCED, election && minorityReplied(partition));
         addIf(steps, Step.SEVERAL_CONFIGURATIONS, partition.retained().size() > 1);
-        addIf(steps, Step.LEARNING, partition.inLearningPhase());
+        addIf(steps, Step.LEARNING, partition.inCatchUpPhase());
         addIf(steps, Step.NEW_CONFIGURATION, partition.inLastPhase() && !partition.established());
     }
 

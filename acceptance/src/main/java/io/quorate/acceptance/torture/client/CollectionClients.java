@@ -25,11 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Redis clients, one at each worker, that run the steps of a {@link CollectionModel} on keys of their own and check every
+ * Redis clients, one at each worker, that run the steps of a {@link CollectionModel} on their own keys and check every
  * reply. A client starts again with new keys after a step with an unknown outcome.
  *
- * <p>Each step is a script that also counts itself. So the counter in a cluster or a restore says which state of the model
- * its collections must have.
+ * <p>Each step is a script that also increments a counter, so the counter in a cluster or a restore determines which
+ * state of the model its collections must have.
  */
 public final class CollectionClients implements AutoCloseable {
     static final String KEY_PREFIX = "{collections/";
@@ -53,7 +53,7 @@ public final class CollectionClients implements AutoCloseable {
 
     private final TorturedCluster cluster;
     private final Violations violations;
-    private final long distantMillis =
+    private final long farFutureMillis =
             System.currentTimeMillis() + Duration.ofDays(365).toMillis();
     private final Queue<Sequence> sequences = new ConcurrentLinkedQueue<>();
     private final RedisClients clients;
@@ -78,14 +78,14 @@ public final class CollectionClients implements AutoCloseable {
     }
 
     private void run(RedisConnection connection, Sequence sequence) throws IOException {
-        CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), distantMillis);
+        CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), farFutureMillis);
         while (!clients.isStopped()) {
             CollectionModel.Step step = model.next();
-            String[] words = Stream.concat(
+            String[] arguments = Stream.concat(
                             Stream.of("EVAL", SCRIPT, "1", sequence.prefix() + COUNTER), step.commands().stream())
                     .toArray(String[]::new);
             sequence.sentNanos().add(System.nanoTime());
-            Optional<String> reply = clients.call(connection, words);
+            Optional<String> reply = clients.call(connection, arguments);
             if (reply.isEmpty()) {
                 return;
             }
@@ -120,7 +120,7 @@ public final class CollectionClients implements AutoCloseable {
                 violations.violation("%s has %d steps of %s instead of %d to %d"
                         .formatted(name, steps, sequence.prefix(), least, most));
             }
-            CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), distantMillis);
+            CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), farFutureMillis);
             for (int step = 0; step < steps; step++) {
                 model.next();
             }

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The random steps of one client on collections of every type, and their results. A seed determines them all. */
+/** The random steps of one client on collections of every type, and their results. They are determined by the seed. */
 final class CollectionModel {
-    /** The start of the names of keys that expire during the run, and are therefore not compared. */
+    /** The name prefix of keys that expire during the run, and are therefore not compared. */
     static final String EXPIRING = "expiring";
 
     private static final List<String> TYPES = List.of("hash", "list", "set", "zset", "stream");
@@ -30,17 +30,17 @@ final class CollectionModel {
 
     private final SplittableRandom random;
     private final String prefix;
-    private final long distantMillis;
+    private final long farFutureMillis;
     private final Map<String, Key> keys = new HashMap<>();
     private final List<String> commands = new ArrayList<>();
     private final List<String> replies = new ArrayList<>();
     private int serial;
 
-    /** @param distantMillis a time after the end of the run */
-    CollectionModel(long seed, String prefix, long distantMillis) {
+    /** @param farFutureMillis a time after the end of the run */
+    CollectionModel(long seed, String prefix, long farFutureMillis) {
         this.random = new SplittableRandom(seed);
         this.prefix = prefix;
-        this.distantMillis = distantMillis;
+        this.farFutureMillis = farFutureMillis;
     }
 
     Step next() {
@@ -49,26 +49,26 @@ final class CollectionModel {
         String type = TYPES.get(random.nextInt(TYPES.size()));
         String old = "old-" + type;
         Key key = keys.get(type);
-        int dice = random.nextInt(30);
-        if (key == null || dice < 16) {
+        int choice = random.nextInt(30);
+        if (key == null || choice < 16) {
             repeat(() -> add(type));
-        } else if (dice < 24) {
+        } else if (choice < 24) {
             repeat(() -> remove(type, key.elements()));
-        } else if (dice == 24) {
+        } else if (choice == 24) {
             keys.remove(type);
             send(":1", "DEL", type, "");
-        } else if (dice == 25) {
+        } else if (choice == 25) {
             keys.put(old, keys.remove(type));
             send("+OK", "RENAME", type, prefix + old);
-        } else if (dice == 26) {
+        } else if (choice == 26) {
             keys.put(old, new Key(new TreeMap<>(key.elements()), key.expiresMillis()));
             send(":1", "COPY", type, prefix + old + " REPLACE");
-        } else if (dice == 27) {
+        } else if (choice == 27) {
             keys.put(old, new Key(new TreeMap<>(Map.of(0, "string")), 0));
             send("+OK", "SET", old, "string");
-        } else if (dice == 28) {
-            keys.put(type, new Key(key.elements(), distantMillis + serial));
-            send(":1", "PEXPIREAT", type, Long.toString(distantMillis + serial));
+        } else if (choice == 28) {
+            keys.put(type, new Key(key.elements(), farFutureMillis + serial));
+            send(":1", "PEXPIREAT", type, Long.toString(farFutureMillis + serial));
         } else {
             keys.remove(type);
             send("+OK", "RENAME", type, prefix + EXPIRING + type);
@@ -135,7 +135,7 @@ final class CollectionModel {
     }
 
     /**
-     * Returns a text that is equal for equal keys.
+     * Returns a canonical description of a key.
      *
      * @param expiresMillis 0 without a TTL
      */

@@ -35,8 +35,8 @@ public final class HistoryCheck {
     private static Map<String, List<Operation>> byKey(Path file) throws IOException {
         Map<String, List<Operation>> keys = new TreeMap<>();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
-            for (List<String> readBatch = readBatch(lines); !readBatch.isEmpty(); readBatch = readBatch(lines)) {
-                HistoryCodec.read(new StringReader(String.join("\n", readBatch)))
+            for (List<String> batch = readBatch(lines); !batch.isEmpty(); batch = readBatch(lines)) {
+                HistoryCodec.read(new StringReader(String.join("\n", batch)))
                         .operations()
                         .forEach(operation -> keys.computeIfAbsent(operation.key(), _ -> new ArrayList<>())
                                 .add(operation));
@@ -46,14 +46,14 @@ public final class HistoryCheck {
     }
 
     private static List<String> readBatch(BufferedReader lines) throws IOException {
-        List<String> readBatch = new ArrayList<>();
+        List<String> batch = new ArrayList<>();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            readBatch.add(line);
-            if (readBatch.size() == BATCH_LINES) {
+            batch.add(line);
+            if (batch.size() == BATCH_LINES) {
                 break;
             }
         }
-        return readBatch;
+        return batch;
     }
 
     private static HistoryVerdict verdict(Map<String, List<Operation>> keys) {

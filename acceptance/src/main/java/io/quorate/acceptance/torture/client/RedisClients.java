@@ -26,7 +26,7 @@ final class RedisClients implements AutoCloseable {
     /** Somewhat less than REDIS_TIMEOUT, because a leader rejects a request shortly before its deadline. */
     private static final Duration MIN_RETRY_TIME = TorturedCluster.REDIS_TIMEOUT.minusSeconds(1);
 
-    /** What a client does until it needs a new connection. */
+    /** The work of a client on one connection. */
     interface Session {
         void run(RedisConnection connection, int generation) throws IOException;
     }
@@ -59,19 +59,19 @@ final class RedisClients implements AutoCloseable {
     }
 
     /** Repeats a command while it is rejected. Returns its reply; empty after any other error, or if the run has ended. */
-    Optional<String> call(RedisConnection connection, String... words) throws IOException {
+    Optional<String> call(RedisConnection connection, String... arguments) throws IOException {
         while (!stopped) {
             long sentNanos = System.nanoTime();
             String outcome = "unknown";
             try {
-                connection.send(1, words);
+                connection.send(1, arguments);
                 String reply = connection.read();
                 if (!reply.startsWith("-")) {
                     outcome = "applied";
                     return Optional.of(reply);
                 }
                 if (!isRejection(reply)) {
-                    checkUnknown(words[0], reply, sentNanos);
+                    checkUnknown(arguments[0], reply, sentNanos);
                     return Optional.empty();
                 }
                 outcome = "not applied";

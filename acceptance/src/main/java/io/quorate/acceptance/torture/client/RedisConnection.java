@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A minimal Redis client, for strings that have one line. */
+/** A minimal Redis client, limited to single-line strings. */
 final class RedisConnection implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
@@ -54,14 +54,14 @@ final class RedisConnection implements AutoCloseable {
         }
     }
 
-    /** Sends a command of ASCII words several times, as one pipeline. */
-    void send(int times, String... words) throws IOException {
-        StringBuilder command = new StringBuilder("*" + words.length + "\r\n");
-        for (String word : words) {
+    /** Sends a command with ASCII arguments several times, as one pipeline. */
+    void send(int times, String... arguments) throws IOException {
+        StringBuilder command = new StringBuilder("*" + arguments.length + "\r\n");
+        for (String argument : arguments) {
             command.append('$')
-                    .append(word.length())
+                    .append(argument.length())
                     .append("\r\n")
-                    .append(word)
+                    .append(argument)
                     .append("\r\n");
         }
         socket.getOutputStream().write(command.toString().repeat(times).getBytes(StandardCharsets.UTF_8));

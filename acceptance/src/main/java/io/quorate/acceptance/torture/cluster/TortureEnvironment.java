@@ -21,7 +21,7 @@ public final class TortureEnvironment implements AutoCloseable {
 
     public TortureEnvironment(RunPlan plan, Consumer<String> onUnexpectedExit) {
         RunTag tag = RunTag.ofThisProcess();
-        this.network = this.<Network>setUp(plan, FaultType.CUT, () -> Namespaces.make(tag, RunPlan.NODES))
+        this.network = this.<Network>setUp(plan, FaultType.CUT, () -> Namespaces.create(tag, RunPlan.NODES))
                 .orElseGet(Loopback::new);
         this.smallDisk = setUp(plan, FaultType.FILL_DISK, () -> SmallDisk.mount(tag, TorturedCluster.smallDisk(plan)));
         this.cluster = new TorturedCluster(plan, network, smallDisk.isPresent(), onUnexpectedExit);

@@ -23,11 +23,11 @@ import java.util.SplittableRandom;
 /** Injects faults of each type. */
 public final class FaultInjector {
     private static final Duration REPLACEMENT_TIMEOUT = Duration.ofSeconds(40);
-    private static final long LEFT_ON_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
+    private static final long REMAINING_DISK_BYTES = TorturedCluster.DISK_RESERVE_BYTES / 2;
 
     private final TorturedCluster cluster;
     private final ControllerView view;
-    private final NetworkPartitions cuts;
+    private final NetworkPartitions networkPartitions;
     private final Optional<SmallDisk> smallDisk;
     private final Violations violations;
 
@@ -39,7 +39,7 @@ public final class FaultInjector {
             Violations violations) {
         this.cluster = cluster;
         this.view = view;
-        this.cuts = new NetworkPartitions(network);
+        this.networkPartitions = new NetworkPartitions(network);
         this.smallDisk = smallDisk;
         this.violations = violations;
     }
@@ -58,11 +58,11 @@ public final class FaultInjector {
             case PAUSE -> pause(kind, random, worker(random, excluded));
             case PAUSE_CONTROLLER -> pause(kind, random, controller(random, excluded));
             case LOSE_DISK -> loseDisk(random, worker(random, excluded));
-            case OLD_DISK -> oldDisk(random);
+            case OLD_DISK -> restoreStaleDisk(random);
             case RESTART -> restart(random, worker(random, excluded));
-            case CUT -> cuts.begin(random, worker(random, excluded), activeController(random, excluded));
+            case CUT -> networkPartitions.begin(random, worker(random, excluded), activeController(random, excluded));
             case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
-            case TARGET_AWAY -> targetAway(random);
+            case TARGET_AWAY -> makeTargetUnavailable(random);
         };
     }
 
@@ -166,30 +166,30 @@ public final class FaultInjector {
      * Takes a snapshot of one worker's disk and kills a second worker, so that writes reach only the first and a third.
      * Then kills those two, and starts the first on its snapshot together with the second.
      */
-    private ActiveFault oldDisk(SplittableRandom random) {
+    private ActiveFault restoreStaleDisk(SplittableRandom random) {
         NodeUnderTest restored = worker(random, Set.of());
-        NodeUnderTest behind = worker(random, Set.of(restored.id()));
-        NodeUnderTest current = worker(random, Set.of(restored.id(), behind.id()));
+        NodeUnderTest lagging = worker(random, Set.of(restored.id()));
+        NodeUnderTest current = worker(random, Set.of(restored.id(), lagging.id()));
         long writingMillis = random.nextLong(1_500, 2_500);
         long millis = random.nextLong(3_000, 6_000);
         long from = System.nanoTime();
         Runnable hold = () -> {
             restored.snapshotDisk();
-            behind.kill();
+            lagging.kill();
             Pause.millis(writingMillis);
             current.kill();
             restored.kill();
             restored.restoreDisk();
             restored.start();
-            behind.start();
+            lagging.start();
             Pause.millis(millis);
         };
         String what = "%s restored from a disk snapshot, with %s lagging and %s down"
-                .formatted(restored.id(), behind.id(), current.id());
+                .formatted(restored.id(), lagging.id(), current.id());
         return new ActiveFault(
                 FaultType.OLD_DISK,
                 what + ActiveFault.forDuration(millis),
-                Set.of(restored.id(), behind.id(), current.id()),
+                Set.of(restored.id(), lagging.id(), current.id()),
                 from,
                 hold,
                 current::start);
@@ -218,7 +218,7 @@ public final class FaultInjector {
         if (completely) {
             worker.allowExit();
         }
-        disk.fill(completely ? 0 : LEFT_ON_DISK_BYTES);
+        disk.fill(completely ? 0 : REMAINING_DISK_BYTES);
         String how = completely ? " completely full" : " filled beyond its reserve";
         return ActiveFault.timed(
                 FaultType.FILL_DISK, "disk of " + worker.id() + how, Set.of(worker.id()), from, millis, () -> {
@@ -227,7 +227,7 @@ public final class FaultInjector {
                 });
     }
 
-    private ActiveFault targetAway(SplittableRandom random) {
+    private ActiveFault makeTargetUnavailable(SplittableRandom random) {
         long millis = random.nextLong(2_000, 15_000);
         Path target = cluster.backupTarget();
         Path away = target.resolveSibling("backup-away");

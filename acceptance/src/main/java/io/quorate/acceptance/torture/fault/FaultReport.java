@@ -8,7 +8,7 @@ import java.util.Map;
  * @param kind the fault type, or {@link #TWO_AT_ONCE}
  * @param what the description
  * @param lastedMillis the duration of the fault
- * @param wholeAfterMillis the time from the end of the fault until every partition was fully replicated
+ * @param wholeAfterMillis the recovery time: from the end of the fault until every partition was fully replicated
  * @param unavailableMillis per affected partition, the longest time without a successful write between the start of the
  *     fault and recovery
  */

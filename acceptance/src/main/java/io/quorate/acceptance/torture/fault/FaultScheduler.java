@@ -26,16 +26,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Injects faults one after another, each type equally often, with quiet periods in between. Occasionally two faults
- * overlap.
+ * Injects faults one after another, each type equally often, with fault-free intervals in between. Occasionally two
+ * faults overlap.
  */
 public final class FaultScheduler {
     /** The time that the cluster may take to become healthy after all faults have ended. */
     public static final Duration HEALTHY_TIMEOUT = Duration.ofSeconds(90);
 
     private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(20);
-    private static final long MIN_QUIET_MILLIS = 800;
-    private static final long MAX_QUIET_MILLIS = 2_500;
+    private static final long MIN_INTERVAL_MILLIS = 800;
+    private static final long MAX_INTERVAL_MILLIS = 2_500;
     private static final int OVERLAP_ONE_IN = 4;
 
     /** The faults that may overlap. They leave all disks intact, so two of them cannot lose data. */
@@ -86,7 +86,7 @@ public final class FaultScheduler {
                 Collections.shuffle(shuffled, new Random(random.nextLong()));
                 next.addAll(shuffled);
             }
-            healed = Pause.millis(random.nextLong(MIN_QUIET_MILLIS, MAX_QUIET_MILLIS))
+            healed = Pause.millis(random.nextLong(MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS))
                     && injectAndRecover(next.removeFirst(), random);
         }
     }
@@ -162,10 +162,10 @@ public final class FaultScheduler {
     }
 
     private void awaitWrites(Set<Integer> affected, long sinceNanos) {
-        boolean cliName = ControllerView.await(
+        boolean written = ControllerView.await(
                 WRITES_TIMEOUT,
                 () -> affected.stream().allMatch(partition -> availability.writtenSince(partition, sinceNanos)));
-        if (!cliName) {
+        if (!written) {
             violations.violation("no write to partitions "
                     + affected.stream()
                             .filter(partition -> !availability.writtenSince(partition, sinceNanos))

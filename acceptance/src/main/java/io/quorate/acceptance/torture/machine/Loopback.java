@@ -15,7 +15,7 @@ public final class Loopback implements Network {
     }
 
     @Override
-    public boolean canCut() {
+    public boolean supportsPartitions() {
         return false;
     }
 

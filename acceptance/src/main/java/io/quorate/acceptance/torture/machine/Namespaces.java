@@ -45,7 +45,7 @@ public final class Namespaces implements Network {
     }
 
     /** Creates the namespaces. On failure, cleans up and throws {@link IllegalStateException}. */
-    public static Namespaces make(RunTag tag, List<String> ids) {
+    public static Namespaces create(RunTag tag, List<String> ids) {
         if (!SystemCommand.isRoot()) {
             throw new IllegalStateException("network namespaces need root");
         }
@@ -136,7 +136,7 @@ public final class Namespaces implements Network {
     }
 
     @Override
-    public boolean canCut() {
+    public boolean supportsPartitions() {
         return true;
     }
 

@@ -11,7 +11,7 @@ public interface Network extends AutoCloseable {
     List<String> inside(String id, List<String> command);
 
     /** Whether network partitions are supported. */
-    boolean canCut();
+    boolean supportsPartitions();
 
     /** Drops all packets from one node to another. */
     void cut(String from, String to);

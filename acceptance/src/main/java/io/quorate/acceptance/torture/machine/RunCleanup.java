@@ -106,9 +106,9 @@ public final class RunCleanup {
 
     private static void unmount() throws IOException {
         for (String line : Files.readAllLines(MOUNTS)) {
-            String[] words = line.split(" ", -1);
-            if (isLeftover(words[0])) {
-                SystemCommand.run("umount", "-l", words[1].replace("\\040", " "));
+            String[] fields = line.split(" ", -1);
+            if (isLeftover(fields[0])) {
+                SystemCommand.run("umount", "-l", fields[1].replace("\\040", " "));
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public record RunTag(long pid) {
     private static final String PREFIX = "qrt";
     private static final int RADIX = 36;
-    private static final Pattern FORM = Pattern.compile(PREFIX + "([0-9a-z]{1,6})(?:-.*)?");
+    private static final Pattern PATTERN = Pattern.compile(PREFIX + "([0-9a-z]{1,6})(?:-.*)?");
 
     public static RunTag ofThisProcess() {
         return new RunTag(ProcessHandle.current().pid());
@@ -21,7 +21,7 @@ public record RunTag(long pid) {
 
     /** Parses the tag at the start of a name. */
     static Optional<RunTag> in(String name) {
-        Matcher matcher = FORM.matcher(name);
+        Matcher matcher = PATTERN.matcher(name);
         return matcher.matches() ? Optional.of(new RunTag(Long.parseLong(matcher.group(1), RADIX))) : Optional.empty();
     }
 

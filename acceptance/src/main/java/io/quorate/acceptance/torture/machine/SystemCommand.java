@@ -35,8 +35,8 @@ final class SystemCommand {
                 return new ExitResult(124, String.join(" ", command) + " timed out");
             }
             return new ExitResult(process.exitValue(), output);
-        } catch (IOException notThere) {
-            return new ExitResult(127, String.valueOf(notThere.getMessage()));
+        } catch (IOException notInstalled) {
+            return new ExitResult(127, String.valueOf(notInstalled.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new ExitResult(130, "interrupted");

@@ -1,7 +1,7 @@
 package io.quorate.core.controller.backup;
 
 import io.quorate.core.backup.BackupFile;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
@@ -92,8 +92,8 @@ public final class BackupScheduler {
         coverage = found;
         newest = restorable;
         for (int number = 0; number < partitions.size(); number++) {
-            partitions.get(number).fullBackupMillis = found.newestCopy(number).stream()
-                    .mapToLong(FullCopy::takenMillis)
+            partitions.get(number).fullBackupMillis = found.newestFullBackup(number).stream()
+                    .mapToLong(FullBackup::takenMillis)
                     .filter(taken -> taken >= plan.startedMillis())
                     .findAny();
         }
@@ -199,10 +199,10 @@ public final class BackupScheduler {
         for (BackupFile file : added.files()) {
             catalogued.add(file.name());
             coverage.add(file);
-            if (file instanceof FullCopy copy && copy.partition() < partitions.size()) {
-                Partition partition = partitions.get(copy.partition());
+            if (file instanceof FullBackup backup && backup.partition() < partitions.size()) {
+                Partition partition = partitions.get(backup.partition());
                 partition.fullBackupMillis = OptionalLong.of(now.wallMillis());
-                partition.awaited = copy.position();
+                partition.awaited = backup.position();
                 partition.awaitedNanos = now.monotonicNanos();
             }
         }
@@ -219,7 +219,7 @@ public final class BackupScheduler {
         newest = Optional.of(point);
         for (int number = 0; number < partitions.size(); number++) {
             coverage.chainTo(number, point.positions().get(number))
-                    .ifPresent(chain -> coverage.discardBefore(chain.copy()));
+                    .ifPresent(chain -> coverage.discardBefore(chain.base()));
         }
     }
 
@@ -259,12 +259,12 @@ public final class BackupScheduler {
 
     /** Returns one line for each problem that blocks uploads or restore points. */
     public List<String> problems() {
-        List<String> ofWorkers = reports.entrySet().stream()
+        List<String> workerProblems = reports.entrySet().stream()
                 .filter(each -> !canStore(each.getKey()))
                 .map(each -> "worker " + each.getKey() + ": "
                         + each.getValue().stored().problem())
                 .toList();
-        return ofWorkers.isEmpty() ? unresponsivePartitions().stream().toList() : ofWorkers;
+        return workerProblems.isEmpty() ? unresponsivePartitions().stream().toList() : workerProblems;
     }
 
     /** A restore point needs a reply from every partition's leader. */

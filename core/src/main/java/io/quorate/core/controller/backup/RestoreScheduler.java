@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * because an election might otherwise choose an empty one. Not thread-safe.
  */
 public final class RestoreScheduler {
-    /** Before installation starts, a restore fails if a worker is silent for this long. */
+    /** Before installation starts, a restore fails if a worker does not respond for this long. */
     static final long WORKER_TIMEOUT_MILLIS = 15_000;
 
     private record Report(Set<Integer> done, String problem, long receivedNanos) {}

@@ -29,17 +29,17 @@ import java.util.TreeMap;
  */
 public final class Election {
     /** How long an election waits for an alternative to an unsuitable leader. */
-    private static final long AVOIDANCE_MILLIS = 1_000;
+    private static final long SUITABLE_LEADER_WAIT_MILLIS = 1_000;
 
     /** How long a complete fence without a candidate waits for more replies. */
     private static final long CANDIDATE_WAIT_MILLIS = 500;
 
-    private static final long PREFERENCE_MILLIS = 100;
+    private static final long PREFERRED_LEADER_WAIT_MILLIS = 100;
 
     /** Workers that have just started are slow, and a leader that is elected in their place would soon be moved. */
-    static final long FIRST_PREFERENCE_MILLIS = 3_000;
+    static final long FIRST_TERM_WAIT_MILLIS = 3_000;
 
-    private static final int PARTITIONS_PER_PREFERENCE = 256;
+    private static final int PARTITIONS_PER_WAIT = 256;
 
     private final ClusterState state;
     private final Workers workers;
@@ -94,9 +94,9 @@ public final class Election {
         if (rules.fenceIsComplete(partition, suitable.keySet(), workers::lost)) {
             return suitable;
         }
-        boolean stillAvoiding = !now.hasElapsed(tracker.termSinceNanos, AVOIDANCE_MILLIS);
+        boolean awaitsSuitableLeader = !now.hasElapsed(tracker.termSinceNanos, SUITABLE_LEADER_WAIT_MILLIS);
         boolean enough = rules.fenceIsComplete(partition, tracker.fenced.keySet(), workers::lost);
-        return enough && (!stillAvoiding || hasSuitableCandidate(partition, tracker))
+        return enough && (!awaitsSuitableLeader || hasSuitableCandidate(partition, tracker))
                 ? tracker.fenced
                 : new TreeMap<>();
     }
@@ -131,8 +131,8 @@ public final class Election {
                 .findFirst()
                 .map(tracker.fenced::containsKey)
                 .orElse(true);
-        long extraMillis = partition.term() == 1 ? FIRST_PREFERENCE_MILLIS : 0;
-        return !replied && !now.hasElapsed(since, extraMillis + preferenceMillis(tracker.concurrentElections));
+        long extraMillis = partition.term() == 1 ? FIRST_TERM_WAIT_MILLIS : 0;
+        return !replied && !now.hasElapsed(since, extraMillis + preferredLeaderWaitMillis(tracker.concurrentElections));
     }
 
     private boolean allReplied(PartitionState partition, PartitionTracker tracker) {
@@ -146,7 +146,7 @@ public final class Election {
 
     /** Returns the latest retained configuration with an up-to-date member, preferring one that can commit. */
     private Optional<Configuration> configurationOf(List<Member> upToDate, PartitionState partition) {
-        List<Configuration> candidates = partition.ledConfigurations().reversed().stream()
+        List<Configuration> candidates = partition.configurationsWithLeader().reversed().stream()
                 .filter(each -> upToDate.stream().anyMatch(each::contains))
                 .toList();
         return candidates.stream()
@@ -169,13 +169,13 @@ public final class Election {
         if (workers.canCommit(partition.configuration())) {
             return Optional.empty();
         }
-        return partition.ledConfigurations().reversed().stream()
+        return partition.configurationsWithLeader().reversed().stream()
                 .filter(each -> !each.equals(partition.configuration()) && workers.canCommit(each))
                 .findFirst();
     }
 
     /** Returns how long a complete fence waits for the preferred leader, given the number of concurrent elections. */
-    static long preferenceMillis(int partitions) {
-        return PREFERENCE_MILLIS * (1L + partitions / PARTITIONS_PER_PREFERENCE);
+    static long preferredLeaderWaitMillis(int partitions) {
+        return PREFERRED_LEADER_WAIT_MILLIS * (1L + partitions / PARTITIONS_PER_WAIT);
     }
 }

@@ -117,7 +117,7 @@ public final class LeaderMonitor {
                 : Optional.empty();
     }
 
-    /** Detects an elected leader that is running but has not taken up its role in time. */
+    /** Detects an elected leader that is running but has not started leading in time. */
     private Optional<String> notLeading(
             PartitionState partition, WorkerTracker worker, PartitionTracker tracker, Now now) {
         boolean leads = tracker.leaderReport(partition).isPresent();

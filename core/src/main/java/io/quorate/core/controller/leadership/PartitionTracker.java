@@ -94,7 +94,7 @@ public final class PartitionTracker {
             elected = true;
             electedSinceNanos = now.monotonicNanos();
         }
-        if (!state.inLearningPhase()) {
+        if (!state.inCatchUpPhase()) {
             progress = -1;
         }
         progressNanos = now.monotonicNanos();

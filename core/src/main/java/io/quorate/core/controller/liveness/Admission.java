@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
 public final class Admission {
     private static final int MAX_WORKERS = 1_000;
 
-    /** A new disk with the same ID and address is accepted after the old one has been silent for this long. */
-    private static final long SAME_ADDRESS_SILENCE_MILLIS = 1_000;
+    /** A new disk with the same ID and address is accepted after the old one has sent no heartbeat for this long. */
+    private static final long SAME_ADDRESS_TIMEOUT_MILLIS = 1_000;
 
     /** How to handle a heartbeat. */
     public sealed interface Verdict {
@@ -130,9 +130,9 @@ public final class Admission {
         boolean sameAddress = heartbeat.address().equals(known.address());
         if (Incarnation.isLater(heartbeat.incarnation(), known.incarnation())) {
             boolean stopped = sameAddress || heartbeat.stopped() == known.incarnation();
-            return stopped || silent(known, settings.heartbeatTimeoutMillis(), now)
+            return stopped || hasTimedOut(known, settings.heartbeatTimeoutMillis(), now)
                     ? register(heartbeat, now)
-                    : contested(heartbeat, known, now);
+                    : possiblyDuplicate(heartbeat, known, now);
         }
         WorkerTracker tracker = workers.tracker(known.id(), now);
         boolean sequenceAdvances =
@@ -150,7 +150,7 @@ public final class Admission {
         }
         long firstNanos = conflicts.firstNanos(heartbeat, now);
         if (seenSince(heartbeat.worker(), firstNanos)) {
-            // The original runs, so this is a clone.
+            // The original is running, so this is a clone.
             return staleDisk(heartbeat);
         }
         if (staleDisks.hold(heartbeat, stale.getAsBoolean(), now)) {
@@ -166,7 +166,7 @@ public final class Admission {
     }
 
     private boolean seenSince(String worker, long nanos) {
-        return workers.is(worker, tracker -> tracker.up() && tracker.silentSinceNanos - nanos > 0);
+        return workers.is(worker, tracker -> tracker.up() && tracker.lastHeartbeatNanos - nanos > 0);
     }
 
     private Verdict otherDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
@@ -177,17 +177,19 @@ public final class Admission {
                     ? duplicate(heartbeat, known)
                     : new Wait("this worker ID is now registered with another disk");
         }
-        long silence = heartbeat.address().equals(known.address())
-                ? SAME_ADDRESS_SILENCE_MILLIS
+        long timeoutMillis = heartbeat.address().equals(known.address())
+                ? SAME_ADDRESS_TIMEOUT_MILLIS
                 : settings.heartbeatTimeoutMillis();
-        return silent(known, silence, now) ? register(heartbeat, now) : contested(heartbeat, known, now);
+        return hasTimedOut(known, timeoutMillis, now)
+                ? register(heartbeat, now)
+                : possiblyDuplicate(heartbeat, known, now);
     }
 
     /**
      * Rejects the new process once the registered one has sent a later heartbeat. Until then, the registered process
      * may have just stopped.
      */
-    private Verdict contested(Heartbeat heartbeat, RegisteredWorker known, Now now) {
+    private Verdict possiblyDuplicate(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         conflicts.recordAndConfirm(heartbeat, now);
         return seenSince(known.id(), conflicts.firstNanos(heartbeat, now))
                 ? duplicate(heartbeat, known)
@@ -195,9 +197,9 @@ public final class Admission {
                         + " sent a heartbeat recently: waiting for it to time out");
     }
 
-    private boolean silent(RegisteredWorker known, long millis, Now now) {
+    private boolean hasTimedOut(RegisteredWorker known, long millis, Now now) {
         WorkerTracker tracker = workers.tracker(known.id(), now);
-        return tracker.down() || tracker.silentFor(millis, now);
+        return tracker.down() || tracker.hasNoHeartbeatFor(millis, now);
     }
 
     /** Registers a new incarnation, unless its disk is stale or its WRITE_QUORUM conflicts with the cluster's. */

@@ -18,8 +18,8 @@ public final class ClockEvents {
     public static final String SKEW_ADVICE =
             "synchronize the clocks (NTP); until then, expiry times that clients send or read can be off by as much";
 
-    /** A difference is reported after this time, because a single delayed heartbeat looks like a slow clock. */
-    private static final long LASTING_MILLIS = 5_000;
+    /** Clock skew is reported only after this time, because a single delayed heartbeat looks like a slow clock. */
+    private static final long MIN_SKEW_DURATION_MILLIS = 5_000;
 
     private final String controller;
     private final SteadyClock steady = new SteadyClock();
@@ -44,7 +44,8 @@ public final class ClockEvents {
                 worker.skewReported = false;
             } else if (worker.skewedSinceNanos.isEmpty()) {
                 worker.skewedSinceNanos = OptionalLong.of(now.monotonicNanos());
-            } else if (!worker.skewReported && now.hasElapsed(worker.skewedSinceNanos.getAsLong(), LASTING_MILLIS)) {
+            } else if (!worker.skewReported
+                    && now.hasElapsed(worker.skewedSinceNanos.getAsLong(), MIN_SKEW_DURATION_MILLIS)) {
                 worker.skewReported = true;
                 String what = skew(worker.id, worker.skewMillis);
                 events.add(new ClusterEvent(now.wallMillis(), Kind.SKEWED, worker.id, 0, what, SKEW_ADVICE));

@@ -5,7 +5,7 @@ import io.quorate.core.cluster.Now;
 /**
  * Rate-limits failovers away from a suspected worker to one batch per interval, to prevent flapping.
  *
- * <p>The limit applies to silence, which may be intermittent. A refused connection is conclusive and resets it.
+ * <p>The limit applies to missed heartbeats, which may be transient. A refused connection is conclusive and resets it.
  */
 public final class FailoverLimiter {
     private static final long MIN_INTERVAL_MILLIS = 10_000;

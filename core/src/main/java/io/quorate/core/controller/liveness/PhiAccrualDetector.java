@@ -32,7 +32,7 @@ public final class PhiAccrualDetector {
         lastNanos = nowNanos;
     }
 
-    /** Records a heartbeat. One that cuts an announced pause short is not sampled. */
+    /** Records a heartbeat. One that arrives during an announced pause is not sampled. */
     void heartbeat(long nowNanos) {
         if (nowNanos >= lastNanos) {
             intervals[count % SAMPLES] = (nowNanos - lastNanos) / NANOS_PER_MILLI;
@@ -48,12 +48,12 @@ public final class PhiAccrualDetector {
 
     /** Returns −log10 of the probability that the next heartbeat arrives later than now. */
     public double phi(long nowNanos) {
-        double silence = (nowNanos - lastNanos) / NANOS_PER_MILLI;
+        double elapsedMillis = (nowNanos - lastNanos) / NANOS_PER_MILLI;
         double mean = mean();
         double center = Math.max(mean, expectedMillis);
-        double y = (silence - center) / deviation(mean);
+        double y = (elapsedMillis - center) / deviation(mean);
         double e = StrictMath.exp(-y * (1.5976 + 0.070566 * y * y));
-        double later = silence > center ? e / (1 + e) : 1 - 1 / (1 + e);
+        double later = elapsedMillis > center ? e / (1 + e) : 1 - 1 / (1 + e);
         return later <= 0 ? Double.MAX_VALUE : Math.max(0, -StrictMath.log10(later));
     }
 

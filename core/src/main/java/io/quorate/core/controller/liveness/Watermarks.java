@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The highest watermark that each disk has reported. It counts as soon as the active controller receives it, and is
- * written to the metadata log soon afterwards, so that it survives a failover or a restart of the controllers.
+ * The highest watermark that each disk has reported. It takes effect as soon as the active controller receives it, and
+ * is written to the metadata log soon afterwards, so that it survives a failover or a restart of the controllers.
  */
 public final class Watermarks {
     /** Under continuous writes, the interval between two commands that record sequence numbers. */
@@ -21,7 +21,7 @@ public final class Watermarks {
 
     private final ClusterState state;
 
-    /** Reported, and higher than what the metadata log has. */
+    /** Reported watermarks that are higher than those in the metadata log. */
     private final SortedMap<Member, Watermark> pending = new TreeMap<>();
 
     private OptionalLong persistedNanos = OptionalLong.empty();
@@ -31,7 +31,7 @@ public final class Watermarks {
         this.state = state;
     }
 
-    /** The highest watermark known of the disk. */
+    /** The disk's highest known watermark. */
     Watermark of(Member member) {
         return state.watermarkOf(member).max(pending.getOrDefault(member, Watermark.NONE));
     }

@@ -18,7 +18,7 @@ public final class WorkerTracker {
     private static final long STARTUP_GRACE_MILLIS = 1_000;
 
     /** The longest pause that a heartbeat can announce. */
-    private static final long MAX_QUIET_MILLIS = 2_000;
+    private static final long MAX_ANNOUNCED_PAUSE_MILLIS = 2_000;
 
     /** A worker must be up for this long before leaders or replicas are balanced onto it. */
     private static final long STABLE_MILLIS = 5_000;
@@ -33,7 +33,7 @@ public final class WorkerTracker {
         UP,
         /** The worker has probably failed; its leaders fail over. */
         SUSPECTED,
-        /** The worker was silent for HEARTBEAT_TIMEOUT; its replicas are replaced. */
+        /** The worker sent no heartbeat for HEARTBEAT_TIMEOUT; its replicas are replaced. */
         DOWN
     }
 
@@ -43,10 +43,10 @@ public final class WorkerTracker {
     public Link link = Link.DISCONNECTED;
 
     /** The time of the last heartbeat, moved forward by this controller's own pauses. */
-    public long silentSinceNanos;
+    public long lastHeartbeatNanos;
 
-    /** The pause that the last heartbeat announced; silence counts from its end. */
-    private long quietNanos;
+    /** The pause that the last heartbeat announced; the heartbeat timeout starts at its end. */
+    private long announcedPauseNanos;
 
     long upSinceNanos;
 
@@ -91,7 +91,7 @@ public final class WorkerTracker {
     WorkerTracker(String id, long heartbeatIntervalMillis, Now now) {
         this.id = id;
         this.detector = new PhiAccrualDetector(heartbeatIntervalMillis, now.monotonicNanos());
-        this.silentSinceNanos = now.monotonicNanos();
+        this.lastHeartbeatNanos = now.monotonicNanos();
         this.upSinceNanos = now.monotonicNanos();
     }
 
@@ -102,9 +102,9 @@ public final class WorkerTracker {
         } else {
             detector.heartbeat(now.monotonicNanos());
         }
-        silentSinceNanos = now.monotonicNanos();
-        quietNanos = Now.NANOS_PER_MILLI * Math.clamp(heartbeat.quietMillis(), 0, MAX_QUIET_MILLIS);
-        detector.expectPause(quietNanos);
+        lastHeartbeatNanos = now.monotonicNanos();
+        announcedPauseNanos = Now.NANOS_PER_MILLI * Math.clamp(heartbeat.quietMillis(), 0, MAX_ANNOUNCED_PAUSE_MILLIS);
+        detector.expectPause(announcedPauseNanos);
         incarnation = heartbeat.incarnation();
         sequence = heartbeat.sequence();
         software = heartbeat.software();
@@ -128,19 +128,19 @@ public final class WorkerTracker {
         fullReport = false;
         failoverLimiter.reset();
         mapSentVersion = 0;
-        quietNanos = 0;
+        announcedPauseNanos = 0;
         upSinceNanos = now.monotonicNanos();
         detector.reset(now.monotonicNanos());
     }
 
-    /** An announced pause does not count as silence. */
-    boolean silentFor(long millis, Now now) {
-        return now.hasElapsed(silentSinceNanos + quietNanos, millis);
+    /** An announced pause does not count toward the timeout. */
+    boolean hasNoHeartbeatFor(long millis, Now now) {
+        return now.hasElapsed(lastHeartbeatNanos + announcedPauseNanos, millis);
     }
 
-    /** Describes how long the worker has been silent. */
-    public String silence(Now now) {
-        long millis = now.millisSince(silentSinceNanos);
+    /** Describes the time since the last heartbeat. */
+    public String describeLastHeartbeat(Now now) {
+        long millis = now.millisSince(lastHeartbeatNanos);
         return incarnation == 0
                 ? "no heartbeat in the " + millis + " ms since this controller became active"
                 : "no heartbeat for " + millis + " ms";
@@ -159,7 +159,7 @@ public final class WorkerTracker {
 
     /** Whether the worker is up and has announced a pause because it is idle. */
     boolean isQuiescent() {
-        return up() && quietNanos > 0;
+        return up() && announcedPauseNanos > 0;
     }
 
     public boolean down() {

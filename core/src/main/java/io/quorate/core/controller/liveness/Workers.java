@@ -25,15 +25,15 @@ import java.util.function.Predicate;
 /**
  * The active controller's failure detector for workers.
  *
- * <p>Silence counts only while the controller itself is running: after it becomes active or was paused, it suspects no
- * worker for silence until HEARTBEAT_TIMEOUT has passed. Refused connections are independent evidence and count at any
- * time.
+ * <p>Missed heartbeats count only while the controller itself is running: after it becomes active or was paused, it
+ * suspects no worker because of them until HEARTBEAT_TIMEOUT has passed. Refused connections are independent evidence
+ * and count at any time.
  */
 public final class Workers {
     /** The threshold for suspicion: one false positive in 10^8 heartbeats. */
     private static final double SUSPICION_PHI = 8;
 
-    private static final int FEW_OTHERS = 2;
+    private static final int SMALL_CLUSTER_PEERS = 2;
 
     private final ControllerSettings settings;
     private final SortedMap<String, WorkerTracker> trackers = new TreeMap<>();
@@ -61,12 +61,12 @@ public final class Workers {
         return copy;
     }
 
-    /** Discounts the silence during a pause of this controller. */
+    /** Excludes a pause of this controller from the workers' heartbeat timeouts. */
     public void controllerPaused(long pauseNanos, Now now) {
         graceStartNanos = now.monotonicNanos();
         for (WorkerTracker tracker : trackers.values()) {
             tracker.detector.reset(now.monotonicNanos());
-            tracker.silentSinceNanos += Math.min(pauseNanos, now.monotonicNanos() - tracker.silentSinceNanos);
+            tracker.lastHeartbeatNanos += Math.min(pauseNanos, now.monotonicNanos() - tracker.lastHeartbeatNanos);
             tracker.unreachable.clear();
             tracker.stalled.clear();
         }
@@ -117,24 +117,24 @@ public final class Workers {
         return changed;
     }
 
-    /** Silence and refused connections only worsen the condition; only a heartbeat improves it. */
+    /** Missed heartbeats and refused connections only worsen the condition; only a heartbeat improves it. */
     private Condition evaluate(WorkerTracker tracker, boolean refused, Now now) {
-        if (tracker.down() || tracker.silentFor(settings.heartbeatTimeoutMillis(), now)) {
+        if (tracker.down() || tracker.hasNoHeartbeatFor(settings.heartbeatTimeoutMillis(), now)) {
             return Condition.DOWN;
         }
         boolean graceOver = now.hasElapsed(graceStartNanos, settings.heartbeatTimeoutMillis());
-        boolean silent = tracker.up() && graceOver && tracker.detector.phi(now.monotonicNanos()) >= SUSPICION_PHI;
-        return silent || refused ? Condition.SUSPECTED : tracker.condition;
+        boolean overdue = tracker.up() && graceOver && tracker.detector.phi(now.monotonicNanos()) >= SUSPICION_PHI;
+        return overdue || refused ? Condition.SUSPECTED : tracker.condition;
     }
 
     /** Why the worker is suspected or down. */
     public String evidence(WorkerTracker tracker, Now now) {
         return !tracker.down() && refusesConnections(tracker, now)
                 ? "its port refuses connections"
-                : tracker.silence(now);
+                : tracker.describeLastHeartbeat(now);
     }
 
-    /** Requires two witnesses, which may include this controller; one suffices in a small cluster. */
+    /** Requires two observers, which may include this controller; one suffices in a small cluster. */
     private boolean refusesConnections(WorkerTracker tracker, Now now) {
         if (tracker.inStartupGracePeriod(now)) {
             return false;
@@ -148,7 +148,7 @@ public final class Workers {
             others++;
             observers += other.unreachable.contains(tracker.id) ? 1 : 0;
         }
-        boolean oneIsEnough = others <= FEW_OTHERS && tracker.link != Link.CONNECTED;
+        boolean oneIsEnough = others <= SMALL_CLUSTER_PEERS && tracker.link != Link.CONNECTED;
         return observers >= 2 || (observers == 1 && oneIsEnough);
     }
 

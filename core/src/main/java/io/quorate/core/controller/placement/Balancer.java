@@ -184,7 +184,7 @@ public final class Balancer {
                     .filter(partition -> canBecomePreferred(partition, pair, now))
                     .findFirst();
             if (found.isPresent()) {
-                makePreferred(found.get(), pair.less, "leaders are being rebalanced", batch);
+                makePreferred(found.get(), pair.underloaded, "leaders are being rebalanced", batch);
                 return;
             }
         }
@@ -193,10 +193,10 @@ public final class Balancer {
     private boolean canBecomePreferred(PartitionState partition, Pair pair, Now now) {
         List<Member> members = partition.configuration().members();
         PartitionTracker tracker = trackers.apply(partition.partition());
-        return members.getFirst().equals(pair.more)
-                && members.contains(pair.less)
+        return members.getFirst().equals(pair.overloaded)
+                && members.contains(pair.underloaded)
                 && partition.move().isEmpty()
-                && (partition.isLedBy(pair.less) || mayLead(partition, pair.less, tracker, now));
+                && (partition.isLedBy(pair.underloaded) || mayLead(partition, pair.underloaded, tracker, now));
     }
 
     private void makePreferred(PartitionState partition, Member first, String reason, MetadataBatch batch) {
@@ -209,7 +209,7 @@ public final class Balancer {
     }
 
     /** A more loaded and a less loaded worker. */
-    private record Pair(Member more, Member less) {}
+    private record Pair(Member overloaded, Member underloaded) {}
 
     /** Returns the pairs whose loads differ by more than the tolerance, most loaded first. */
     private static List<Pair> pairs(List<RegisteredWorker> stable, ToIntFunction<RegisteredWorker> load) {
@@ -217,9 +217,10 @@ public final class Balancer {
                 .sorted(Comparator.comparingInt(load).thenComparing(RegisteredWorker::id))
                 .toList();
         return ascending.reversed().stream()
-                .flatMap(more -> ascending.stream()
-                        .filter(less -> load.applyAsInt(more) - load.applyAsInt(less) > TOLERATED_DIFFERENCE)
-                        .map(less -> new Pair(more.member(), less.member())))
+                .flatMap(overloaded -> ascending.stream()
+                        .filter(underloaded ->
+                                load.applyAsInt(overloaded) - load.applyAsInt(underloaded) > TOLERATED_DIFFERENCE)
+                        .map(underloaded -> new Pair(overloaded.member(), underloaded.member())))
                 .limit(MAX_PAIRS)
                 .toList();
     }
@@ -239,7 +240,7 @@ public final class Balancer {
                         .filter(member -> !partition.isLedBy(member) && hasBetterZone(partition, member, zones))
                         .flatMap(member -> betterPlacement(partition, member).stream())
                         .findFirst()
-                        .ifPresent(pair -> move(partition, pair.more, pair.less, batch));
+                        .ifPresent(pair -> move(partition, pair.overloaded, pair.underloaded, batch));
             }
         }
     }
@@ -284,10 +285,10 @@ public final class Balancer {
                 .toList();
         for (Pair pair : uneven) {
             Optional<PartitionState> found = state.partitions().values().stream()
-                    .filter(partition -> movable(partition, pair.more, pair.less))
+                    .filter(partition -> movable(partition, pair.overloaded, pair.underloaded))
                     .findFirst();
             if (found.isPresent()) {
-                move(found.get(), pair.more, pair.less, batch);
+                move(found.get(), pair.overloaded, pair.underloaded, batch);
                 return;
             }
         }

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class InitialPlacement {
     /** How long to wait for more workers before starting with fewer than expected. */
-    private static final long JOIN_QUIET_MILLIS = 3_000;
+    private static final long JOIN_TIMEOUT_MILLIS = 3_000;
 
     private final ClusterState state;
     private final Workers workers;
@@ -44,9 +44,9 @@ public final class InitialPlacement {
         ClusterSettings settings = state.settings().get();
         int present = workers.healthyWorkers().size();
         int expected = expectedWorkers > 0 ? expectedWorkers : settings.replicas();
-        boolean quiet = now.hasElapsed(lastJoinNanos, JOIN_QUIET_MILLIS);
+        boolean timedOut = now.hasElapsed(lastJoinNanos, JOIN_TIMEOUT_MILLIS);
         int writeQuorum = settings.effectiveWriteQuorum();
-        if (present < writeQuorum || (present < expected && !quiet)) {
+        if (present < writeQuorum || (present < expected && !timedOut)) {
             return;
         }
         if (settings.writeQuorum().isEmpty()) {

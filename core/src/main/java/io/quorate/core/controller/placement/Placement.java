@@ -53,9 +53,9 @@ final class Placement {
                 loads[next]++;
             }
         }
-        LoadLeveler leveler = new LoadLeveler(workers, proposal, penalty);
-        leveler.levelReplicas();
-        leveler.levelLeaders();
+        PlacementBalancer balancer = new PlacementBalancer(workers, proposal, penalty);
+        balancer.balanceReplicas();
+        balancer.balanceLeaders();
         return Arrays.stream(proposal).map(this::members).toList();
     }
 

@@ -77,7 +77,7 @@ public final class Replacement {
     public void propose(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
         Optional<PartitionReport> leader = tracker.leaderReport(partition);
         pendingRepairs.clear(partition.partition());
-        if (partition.inLearningPhase()) {
+        if (partition.inCatchUpPhase()) {
             proceed(partition, tracker, now, batch);
             return;
         }
@@ -273,7 +273,7 @@ public final class Replacement {
                 || (rules.matchesSettings(current, settings()) && workers.canCommit(current));
     }
 
-    /** Removes excess members: lost and drained ones first, then from the end, sparing a healthy leader. */
+    /** Removes excess members: lost and drained ones first, then from the end, keeping a healthy leader. */
     private void removeExcess(List<Member> members, PartitionState partition) {
         while (members.size() > replicas()) {
             Optional<Member> removable = toRemove(members, partition).stream().findFirst();

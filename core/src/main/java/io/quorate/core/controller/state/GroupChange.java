@@ -41,12 +41,12 @@ public record GroupChange(Set<String> before, Set<String> after) {
             return Optional.of("a group must have 1 to " + MAX_CONTROLLERS + " controllers, not " + after.size());
         }
         for (String id : joining) {
-            Software runs = software.getOrDefault(id, Software.UNKNOWN);
-            if (runs.equals(Software.UNKNOWN)) {
+            Software release = software.getOrDefault(id, Software.UNKNOWN);
+            if (release.equals(Software.UNKNOWN)) {
                 return Optional.of("controller " + id + " is unreachable: start it first");
             }
-            if (runs.level() < Math.max(clusterLevel, LEVEL)) {
-                return Optional.of("controller " + id + " runs release " + runs.version()
+            if (release.level() < Math.max(clusterLevel, LEVEL)) {
+                return Optional.of("controller " + id + " runs release " + release.version()
                         + ", which cannot read the cluster's data: start it with the same release as the others");
             }
         }

@@ -45,7 +45,7 @@ public record PartitionState(
      */
     PartitionState startTerm(long newTerm, Configuration next) {
         boolean aborted = inLastPhase() && !next.equals(configuration);
-        List<Member> stillLearning = aborted
+        List<Member> remainingLearners = aborted
                 ? List.of()
                 : learners.stream().filter(learner -> !next.contains(learner)).toList();
         return new PartitionState(
@@ -55,7 +55,7 @@ public record PartitionState(
                 Optional.empty(),
                 establishedTerm,
                 retained,
-                stillLearning,
+                remainingLearners,
                 aborted ? Optional.empty() : move);
     }
 
@@ -95,11 +95,11 @@ public record PartitionState(
 
     /** Returns the oldest retained configuration, under which writes may still be accepted. */
     public Configuration effectiveConfiguration() {
-        return ledConfigurations().stream().findFirst().orElse(configuration);
+        return configurationsWithLeader().stream().findFirst().orElse(configuration);
     }
 
     /** Returns the retained configurations that had a leader, oldest first. */
-    public List<Configuration> ledConfigurations() {
+    public List<Configuration> configurationsWithLeader() {
         return retained.stream()
                 .filter(RetainedConfiguration::hadLeader)
                 .map(RetainedConfiguration::configuration)
@@ -132,7 +132,7 @@ public record PartitionState(
     }
 
     /** Whether learners are catching up for a later configuration. */
-    public boolean inLearningPhase() {
+    public boolean inCatchUpPhase() {
         return move.isPresent() && !inLastPhase();
     }
 

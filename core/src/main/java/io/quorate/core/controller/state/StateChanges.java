@@ -22,9 +22,9 @@ public final class StateChanges {
         map = true;
     }
 
-    void worker(String worker, boolean seenInMap) {
+    void worker(String worker, boolean affectsMap) {
         workers.add(worker);
-        map |= seenInMap;
+        map |= affectsMap;
     }
 
     void settings() {

@@ -108,7 +108,7 @@ class ElectionTest {
         answered(C, 1, 10);
         decide();
 
-        pass(Election.preferenceMillis(1));
+        pass(Election.preferredLeaderWaitMillis(1));
 
         assertThat(leader()).contains(B);
     }
@@ -122,10 +122,10 @@ class ElectionTest {
         answered(C, 0, 0);
         election.propose(first, tracker, now, batch);
 
-        pass(10 * Election.preferenceMillis(1));
+        pass(10 * Election.preferredLeaderWaitMillis(1));
         election.propose(first, tracker, now, batch);
         assertThat(batch.isEmpty()).isTrue();
-        pass(Election.FIRST_PREFERENCE_MILLIS);
+        pass(Election.FIRST_TERM_WAIT_MILLIS);
         election.propose(first, tracker, now, batch);
 
         assertThat(batch.isEmpty()).isFalse();
@@ -138,9 +138,9 @@ class ElectionTest {
         answered(C, 1, 10);
         decide();
 
-        pass(10 * Election.preferenceMillis(1));
+        pass(10 * Election.preferredLeaderWaitMillis(1));
         assertThat(leader()).isEmpty();
-        pass(Election.preferenceMillis(16_384));
+        pass(Election.preferredLeaderWaitMillis(16_384));
 
         assertThat(leader()).contains(B);
     }

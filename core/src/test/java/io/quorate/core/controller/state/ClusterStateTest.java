@@ -154,7 +154,7 @@ class ClusterStateTest {
         assertThat(apply(learnersChanged(1, Optional.of(ABD), D)).isEmpty()).isTrue();
         apply(learnersChanged(2, Optional.of(ABD), D));
         assertThat(partition().learners()).containsExactly(D);
-        assertThat(partition().inLearningPhase()).isTrue();
+        assertThat(partition().inCatchUpPhase()).isTrue();
         assertThat(partition().needs(D)).isTrue();
     }
 
@@ -178,7 +178,7 @@ class ClusterStateTest {
         apply(started(1, 2, ABC));
 
         assertThat(partition().learners()).containsExactly(D);
-        assertThat(partition().inLearningPhase()).isTrue();
+        assertThat(partition().inCatchUpPhase()).isTrue();
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.core.backup.BackupFile;
-import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.log.Entry;
@@ -193,7 +193,7 @@ final class BackupUploader {
         return round.filter(last -> last.toCopy().contains(partition)).isPresent()
                 && stored.size() < MAX_UNCATALOGUED
                 && stored.values().stream()
-                        .noneMatch(file -> file instanceof FullCopy copy && copy.partition() == partition);
+                        .noneMatch(file -> file instanceof FullBackup copy && copy.partition() == partition);
     }
 
     private void takeFullBackup(BackupPlan plan, int partition, Archive target) {

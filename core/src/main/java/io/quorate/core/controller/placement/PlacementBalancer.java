@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Evens out an initial placement, so that a new cluster needs no rebalancing. Workers are identified by list index. */
-final class LoadLeveler {
+final class PlacementBalancer {
     /** Replaces one worker with another in a partition's members, if possible. */
     private interface Change {
         boolean tryMove(int[] members, int from, int to);
@@ -20,21 +20,21 @@ final class LoadLeveler {
     /**
      * @param proposal the members of each partition, changed in place
      */
-    LoadLeveler(List<RegisteredWorker> workers, int[][] proposal, PlacementPenalty penalty) {
+    PlacementBalancer(List<RegisteredWorker> workers, int[][] proposal, PlacementPenalty penalty) {
         this.penalty = penalty;
         this.workers = workers;
         this.proposal = proposal;
     }
 
     /** Moves replicas between workers whose counts differ by two or more, where zones allow. */
-    void levelReplicas() {
+    void balanceReplicas() {
         int[] loads = new int[workers.size()];
         for (int[] members : proposal) {
             for (int member : members) {
                 loads[member]++;
             }
         }
-        level(loads, (members, from, to) -> {
+        balance(loads, (members, from, to) -> {
             int position = indexOf(members, from);
             boolean fits = position != NOT_FOUND && indexOf(members, to) == NOT_FOUND && zonesAllow(members, from, to);
             if (fits) {
@@ -45,12 +45,12 @@ final class LoadLeveler {
     }
 
     /** Reorders members until preferred-leader counts differ by at most one, where possible. */
-    void levelLeaders() {
+    void balanceLeaders() {
         int[] loads = new int[workers.size()];
         for (int[] members : proposal) {
             loads[members[0]]++;
         }
-        level(loads, (members, from, to) -> {
+        balance(loads, (members, from, to) -> {
             int position = indexOf(members, to);
             boolean fits = members[0] == from
                     && position > 0
@@ -63,7 +63,7 @@ final class LoadLeveler {
         });
     }
 
-    private void level(int[] loads, Change change) {
+    private void balance(int[] loads, Change change) {
         int rounds = proposal.length * workers.size();
         for (int round = 0; round < rounds && oneStep(loads, change); round++) {
             // Each step reduces the imbalance, so the limit is only a safeguard.
