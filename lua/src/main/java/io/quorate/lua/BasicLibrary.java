@@ -3,7 +3,7 @@ package io.quorate.lua;
 import static io.quorate.lua.Values.NIL;
 import static io.quorate.lua.Values.NONE;
 import static io.quorate.lua.Values.isNil;
-import static io.quorate.lua.Values.several;
+import static io.quorate.lua.Values.multipleValues;
 
 import io.quorate.lua.Builtin.Call;
 
@@ -18,8 +18,8 @@ final class BasicLibrary {
         Builtin nextItem = new Builtin(meter, BasicLibrary::nextItem);
         globals.put("_VERSION", "Lua 5.1");
         globals.put("next", next);
-        globals.define("pairs", call -> several(next, call.table(1), NIL));
-        globals.define("ipairs", call -> several(nextItem, call.table(1), 0.0));
+        globals.define("pairs", call -> multipleValues(next, call.table(1), NIL));
+        globals.define("ipairs", call -> multipleValues(nextItem, call.table(1), 0.0));
         globals.define("type", call -> Values.type(call.any(1)));
         globals.define("tostring", BasicLibrary::toText);
         globals.define("tonumber", BasicLibrary::toNumber);
@@ -49,13 +49,13 @@ final class BasicLibrary {
             throw call.machine.error(0, "invalid key to 'next'");
         }
         int position = table.seek(previous + 1);
-        return position < 0 ? NIL : several(table.keyAt(position), table.valueAt(position));
+        return position < 0 ? NIL : multipleValues(table.keyAt(position), table.valueAt(position));
     }
 
     private static Object nextItem(Call call) {
         long index = call.integer(2) + 1;
         Object item = call.table(1).item(index);
-        return isNil(item) ? NONE : several((double) index, item);
+        return isNil(item) ? NONE : multipleValues((double) index, item);
     }
 
     private static Object toText(Call call) {
@@ -144,7 +144,7 @@ final class BasicLibrary {
             return outcome;
         }
         Object[] handled = call.machine.callProtected(handler, outcome[1]);
-        return several(false, Values.isTrue(handled[0]) ? Values.at(handled, 1) : "error in error handling");
+        return multipleValues(false, Values.isTrue(handled[0]) ? Values.at(handled, 1) : "error in error handling");
     }
 
     private static Object metatable(Call call) {

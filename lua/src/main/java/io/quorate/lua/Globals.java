@@ -43,11 +43,11 @@ final class Globals {
         return globals.freeze();
     }
 
-    private static Table strings(List<Bytes> words, Meter meter) {
-        Table table = new Table(meter, words.size(), 0);
-        for (int index = 0; index < words.size(); index++) {
-            meter.allocateString(words.get(index).length());
-            table.putItem(index + 1L, Values.fromBytes(words.get(index)));
+    private static Table strings(List<Bytes> argv, Meter meter) {
+        Table table = new Table(meter, argv.size(), 0);
+        for (int index = 0; index < argv.size(); index++) {
+            meter.allocateString(argv.get(index).length());
+            table.putItem(index + 1L, Values.fromBytes(argv.get(index)));
         }
         return table;
     }

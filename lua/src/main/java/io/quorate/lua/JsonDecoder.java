@@ -125,9 +125,9 @@ final class JsonDecoder {
             case ',' -> Token.T_COMMA;
             case 0 -> Token.T_END;
             case '"' -> string();
-            case 't' -> word("true", Token.T_BOOLEAN, true);
-            case 'f' -> word("false", Token.T_BOOLEAN, false);
-            default -> json.startsWith("nu", tokenStart) ? word("null", Token.T_NULL, Values.NULL) : number();
+            case 't' -> keyword("true", Token.T_BOOLEAN, true);
+            case 'f' -> keyword("false", Token.T_BOOLEAN, false);
+            default -> json.startsWith("nu", tokenStart) ? keyword("null", Token.T_NULL, Values.NULL) : number();
         };
     }
 
@@ -137,12 +137,12 @@ final class JsonDecoder {
         return Token.T_ERROR;
     }
 
-    private Token word(String spelling, Token kind, Object meaning) {
-        if (!json.startsWith(spelling, tokenStart)) {
+    private Token keyword(String text, Token kind, Object literalValue) {
+        if (!json.startsWith(text, tokenStart)) {
             return invalid("invalid token", tokenStart);
         }
-        next = tokenStart + spelling.length();
-        value = meaning;
+        next = tokenStart + text.length();
+        value = literalValue;
         return kind;
     }
 

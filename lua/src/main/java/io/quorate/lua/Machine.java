@@ -1,6 +1,6 @@
 package io.quorate.lua;
 
-import static io.quorate.lua.Values.several;
+import static io.quorate.lua.Values.multipleValues;
 
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.Builtin.Call;
@@ -99,7 +99,7 @@ final class Machine {
             frames.subList(depth, frames.size()).clear();
             frame().builtins = builtins;
             reentries = reentriesBefore;
-            return several(false, error.value());
+            return multipleValues(false, error.value());
         }
     }
 

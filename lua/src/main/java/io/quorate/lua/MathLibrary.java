@@ -1,7 +1,7 @@
 package io.quorate.lua;
 
 import static io.quorate.lua.Values.NONE;
-import static io.quorate.lua.Values.several;
+import static io.quorate.lua.Values.multipleValues;
 
 import io.quorate.lua.Builtin.Call;
 import java.util.function.DoubleUnaryOperator;
@@ -81,19 +81,19 @@ final class MathLibrary {
     private static Object splitExponent(Call call) {
         double number = call.number(1);
         if (number == 0 || !Double.isFinite(number)) {
-            return several(number, 0.0);
+            return multipleValues(number, 0.0);
         }
         int exponent = 1
                 + (Math.abs(number) < Double.MIN_NORMAL
                         ? Math.getExponent(number * 0x1p54) - 54
                         : Math.getExponent(number));
-        return several(Math.scalb(number, -exponent), (double) exponent);
+        return multipleValues(Math.scalb(number, -exponent), (double) exponent);
     }
 
     private static Object splitFraction(Call call) {
         double number = call.number(1);
         double integer = number < 0 ? Math.ceil(number) : Math.floor(number);
-        return several(integer, Math.copySign(Double.isInfinite(number) ? 0 : number - integer, number));
+        return multipleValues(integer, Math.copySign(Double.isInfinite(number) ? 0 : number - integer, number));
     }
 
     private static Object random(Call call) {

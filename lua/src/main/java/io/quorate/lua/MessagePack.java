@@ -6,7 +6,7 @@ import io.quorate.lua.Builtin.Call;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table {@code cmsgpack}. Like Redis's, it knows neither the binary nor the extension types of MessagePack. */
+/** The table {@code cmsgpack}. Like Redis's, it supports neither the binary nor the extension types of MessagePack. */
 final class MessagePack {
 
     /** A table that is nested more deeply is packed as nil, as in Redis. */

@@ -55,7 +55,7 @@ final class Numbers {
         return bits;
     }
 
-    /** Returns the number that a value is or spells, or nil. */
+    /** Converts a number or a numeric string to a number; returns nil otherwise. */
     static Object coerce(Object value, Meter meter) {
         if (value instanceof String text) {
             return parse(trim(text, meter), meter);
@@ -85,7 +85,7 @@ final class Numbers {
         return text.substring(from, to);
     }
 
-    /** Returns the number that the whole text spells, or nil. */
+    /** Parses the whole text as a number; returns nil if it is malformed. */
     static Object parse(String text, Meter meter) {
         meter.scan(text.length());
         boolean isNegative = text.startsWith("-");

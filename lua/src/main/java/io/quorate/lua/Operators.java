@@ -173,8 +173,8 @@ final class Operators {
             } else {
                 Object handler = eitherMetamethod(left, right, "__concat");
                 if (isNil(handler)) {
-                    int culprit = Values.isText(left) ? end : start;
-                    throw machine.typeError("concatenate", registers[culprit], culprit);
+                    int invalidOperand = Values.isText(left) ? end : start;
+                    throw machine.typeError("concatenate", registers[invalidOperand], invalidOperand);
                 }
                 registers[start] = machine.evaluate(handler, left, right);
             }

@@ -64,7 +64,7 @@ final class PatternMatcher {
     }
 
     /** The offset at which to look for the next match. */
-    int resumption() {
+    int nextOffset() {
         return end == start ? end + 1 : end;
     }
 

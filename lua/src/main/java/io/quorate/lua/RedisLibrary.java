@@ -63,7 +63,7 @@ final class RedisLibrary {
         Optional<String> rejection = rejection(call);
         Reply reply = rejection.isPresent()
                 ? new Reply.Failure("ERR " + rejection.get())
-                : call.machine.host.call(words(call));
+                : call.machine.host.call(argv(call));
         // This also ends the run if the command has exceeded the budget.
         call.meter.charge(COMMAND_WORK);
         call.meter.unwind(reply instanceof Reply.Failure ? 1 : 0);
@@ -86,16 +86,16 @@ final class RedisLibrary {
         return Optional.empty();
     }
 
-    private static List<Bytes> words(Call call) {
-        List<Bytes> words = new ArrayList<>(call.count());
+    private static List<Bytes> argv(Call call) {
+        List<Bytes> argv = new ArrayList<>(call.count());
         for (int position = 1; position <= call.count(); position++) {
-            String word = call.at(position) instanceof Double number
+            String argument = call.at(position) instanceof Double number
                     ? Numbers.format(number, Numbers.EXACT_DIGITS, call.meter)
                     : call.string(position);
-            call.meter.allocateString(word.length());
-            words.add(Values.toBytes(word));
+            call.meter.allocateString(argument.length());
+            argv.add(Values.toBytes(argument));
         }
-        return words;
+        return argv;
     }
 
     private static Object isAllowed(Call call) {
@@ -106,7 +106,7 @@ final class RedisLibrary {
         call.meter.charge((long) PERMISSION_WORK * Math.ceilDiv(call.count(), 3));
         return call.machine
                 .host
-                .isAllowed(words(call))
+                .isAllowed(argv(call))
                 .orElseThrow(() -> error(call, "Invalid command passed to redis.acl_check_cmd()"));
     }
 

@@ -2,7 +2,7 @@ package io.quorate.lua;
 
 import static io.quorate.lua.Values.NIL;
 import static io.quorate.lua.Values.NONE;
-import static io.quorate.lua.Values.several;
+import static io.quorate.lua.Values.multipleValues;
 
 import io.quorate.lua.Builtin.Call;
 import java.nio.charset.StandardCharsets;
@@ -107,7 +107,7 @@ final class StringLibrary {
         int from = start(call.integer(3, 1), text);
         if (returnsRange && (Values.isTrue(call.at(4)) || isPlain(pattern, call.meter))) {
             int found = indexOf(text, pattern, from, call.meter);
-            return found < 0 ? NIL : several(found + 1.0, (double) found + pattern.length());
+            return found < 0 ? NIL : multipleValues(found + 1.0, (double) found + pattern.length());
         }
         PatternMatcher matcher = new PatternMatcher(call, text, pattern, true);
         if (!matcher.find(from)) {
@@ -153,7 +153,7 @@ final class StringLibrary {
             if (!matcher.find(next[0])) {
                 return NONE;
             }
-            next[0] = matcher.resumption();
+            next[0] = matcher.nextOffset();
             return matcher.captures(true);
         });
     }
@@ -171,7 +171,7 @@ final class StringLibrary {
         int copied = 0;
         int count = 0;
         while (count < limit
-                && (count == 0 ? matcher.find(0) : !matcher.isAnchored() && matcher.find(matcher.resumption()))) {
+                && (count == 0 ? matcher.find(0) : !matcher.isAnchored() && matcher.find(matcher.nextOffset()))) {
             result.add(text, copied, matcher.start());
             if (replacement instanceof String template) {
                 expand(template, matcher, result, call.meter);
@@ -181,7 +181,7 @@ final class StringLibrary {
             copied = matcher.end();
             count++;
         }
-        return several(result.add(text, copied, text.length()).build(), (double) count);
+        return multipleValues(result.add(text, copied, text.length()).build(), (double) count);
     }
 
     private static void expand(String template, PatternMatcher matcher, Buffer result, Meter meter) {

@@ -89,7 +89,7 @@ final class Values {
         return left.equals(right);
     }
 
-    static Object[] several(Object... values) {
+    static Object[] multipleValues(Object... values) {
         return values;
     }
 

@@ -74,15 +74,15 @@ final class FakeHost implements ScriptEngine.Host {
     }
 
     @Override
-    public Reply call(List<Bytes> words) {
+    public Reply call(List<Bytes> argv) {
         budget.charge(CALL_WORK);
-        return switch (words.getFirst().toString().toUpperCase(Locale.ROOT)) {
-            case "ECHO" -> new Reply.Bulk(words.get(1));
-            case "GET" -> value(words.get(1));
+        return switch (argv.getFirst().toString().toUpperCase(Locale.ROOT)) {
+            case "ECHO" -> new Reply.Bulk(argv.get(1));
+            case "GET" -> value(argv.get(1));
             case "MGET" ->
-                new Reply.Array(words.stream().skip(1).map(this::value).toList());
-            case "EXISTS" -> Reply.flag(data.containsKey(words.get(1)));
-            case "SET" -> store(words.get(1), words.get(2));
+                new Reply.Array(argv.stream().skip(1).map(this::value).toList());
+            case "EXISTS" -> Reply.flag(data.containsKey(argv.get(1)));
+            case "SET" -> store(argv.get(1), argv.get(2));
             // As if the hash were {f: v}, the set {m}, and the score 1.5.
             case "HGETALL" -> new Reply.Pairs(List.of(Map.entry(Reply.bulk("f"), Reply.bulk("v"))));
             case "SMEMBERS" -> new Reply.Members(List.of(Reply.bulk("m")));
@@ -105,8 +105,8 @@ final class FakeHost implements ScriptEngine.Host {
     }
 
     @Override
-    public Optional<Boolean> isAllowed(List<Bytes> words) {
-        return words.getFirst().toString().equals("get") ? Optional.of(true) : Optional.empty();
+    public Optional<Boolean> isAllowed(List<Bytes> argv) {
+        return argv.getFirst().toString().equals("get") ? Optional.of(true) : Optional.empty();
     }
 
     @Override

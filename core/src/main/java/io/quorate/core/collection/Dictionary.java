@@ -120,14 +120,15 @@ public final class Dictionary {
     private long rankOfHash(long hash) {
         return hash >>> Integer.SIZE != 0
                 ? size()
-                : tree.rank(new Packing(HASH_BYTES).bigEndian(hash, HASH_BYTES).toBytes());
+                : tree.rank(
+                        new BytePacker(HASH_BYTES).bigEndian(hash, HASH_BYTES).toBytes());
     }
 
     private int indexOf(Bytes field) {
-        byte[] sought = field.toArray();
+        byte[] target = field.toArray();
         Page page = tree.root();
         for (int index = 0; index < page.entries(); index++) {
-            if (page.compare(index, sought) == 0) {
+            if (page.compare(index, target) == 0) {
                 return index;
             }
         }
@@ -137,7 +138,7 @@ public final class Dictionary {
     private static Bytes hashed(Bytes field) {
         CRC32C hash = new CRC32C();
         hash.update(field.toArray());
-        return new Packing(HASH_BYTES + field.length())
+        return new BytePacker(HASH_BYTES + field.length())
                 .bigEndian(hash.getValue(), HASH_BYTES)
                 .raw(field)
                 .toBytes();

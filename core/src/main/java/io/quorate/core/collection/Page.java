@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <p>A leaf has height 0, and its entries are items. In any other page, a value is {@code page:varint count:varint}: a
  * child and the number of items below it. Its key is a lower bound of the child's keys, except that the first key of a
- * page means nothing.
+ * page is ignored.
  */
 final class Page {
 
@@ -50,7 +50,8 @@ final class Page {
 
     /** Returns the entry by which a parent refers to a page. */
     static Item reference(Bytes separator, long number, long count) {
-        return new Item(separator, new Packing(4).varint(number).varint(count).toBytes());
+        return new Item(
+                separator, new BytePacker(4).varint(number).varint(count).toBytes());
     }
 
     Bytes content() {
@@ -149,22 +150,22 @@ final class Page {
         for (Item item : items) {
             bytes += 2 + item.key().length() + item.value().length();
         }
-        Packing packing = new Packing(bytes).raw(data, 0, starts[from]);
+        BytePacker packer = new BytePacker(bytes).raw(data, 0, starts[from]);
         for (Item item : items) {
-            packing.string(item.key()).string(item.value());
+            packer.string(item.key()).string(item.value());
         }
-        return new Page(packing.raw(data, starts[to], data.length).toArray());
+        return new Page(packer.raw(data, starts[to], data.length).toArray());
     }
 
     Page slice(int from, int to) {
-        return new Page(new Packing(1 + starts[to] - starts[from])
+        return new Page(new BytePacker(1 + starts[to] - starts[from])
                 .raw(data, 0, 1)
                 .raw(data, starts[from], starts[to])
                 .toArray());
     }
 
     Page concat(Page next) {
-        return new Page(new Packing(data.length + next.data.length - 1)
+        return new Page(new BytePacker(data.length + next.data.length - 1)
                 .raw(data, 0, data.length)
                 .raw(next.data, 1, next.data.length)
                 .toArray());

@@ -13,7 +13,7 @@ public final class PageUnavailable extends RuntimeException {
     }
 
     /**
-     * Runs the action for every element, and throws only at the end. The source then learns of all missing pages at once,
+     * Runs the action for every element, and throws only at the end. The source then records all missing pages at once,
      * and the command need not run again for each of them.
      */
     public static <T> void forEach(Iterable<T> elements, Consumer<T> action) {

@@ -56,15 +56,15 @@ public final class StoredCollection {
     public static StoredCollection open(Value stored, PageSource source) {
         CollectionType type = CollectionType.of(stored).orElseThrow();
         ByteBuffer from = afterVersion(stored);
-        PageBuffer pages = new PageBuffer(type, source, Packing.readString(from), Packing.readVarint(from));
-        Packing.readVarint(from);
+        PageBuffer pages = new PageBuffer(type, source, BytePacker.readString(from), BytePacker.readVarint(from));
+        BytePacker.readVarint(from);
         return new StoredCollection(
                 type,
                 pages,
                 from.get() != 0,
-                Packing.readString(from),
-                new Page(Packing.readString(from)),
-                new Page(Packing.readString(from)));
+                BytePacker.readString(from),
+                new Page(BytePacker.readString(from)),
+                new Page(BytePacker.readString(from)));
     }
 
     private static ByteBuffer afterVersion(Value stored) {
@@ -78,15 +78,15 @@ public final class StoredCollection {
 
     /** Returns the ID of the pages that a stored value owns; empty if it owns none, or is no collection. */
     public static Bytes idOf(Value stored) {
-        return CollectionType.of(stored).isEmpty() ? Bytes.EMPTY : Packing.readString(afterVersion(stored));
+        return CollectionType.of(stored).isEmpty() ? Bytes.EMPTY : BytePacker.readString(afterVersion(stored));
     }
 
     /** Returns the length of a collection from the value of its key. */
     public static long lengthOf(Value stored) {
         ByteBuffer from = afterVersion(stored);
-        Packing.readString(from);
-        Packing.readVarint(from);
-        return Packing.readVarint(from);
+        BytePacker.readString(from);
+        BytePacker.readVarint(from);
+        return BytePacker.readVarint(from);
     }
 
     /** Returns a stored record as clients see it: the value of a collection is replaced by its type and length. */
@@ -164,7 +164,7 @@ public final class StoredCollection {
         pages.save(hasPages() ? (pages.id().isEmpty() ? newId.get() : pages.id()) : Bytes.EMPTY, sink);
         Bytes first = primary.root().content();
         Bytes second = secondary.root().content();
-        Packing packing = new Packing(64 + header.length() + first.length() + second.length())
+        BytePacker packer = new BytePacker(64 + header.length() + first.length() + second.length())
                 .varint(VERSION)
                 .string(pages.id())
                 .varint(pages.nextNumber())
@@ -173,6 +173,6 @@ public final class StoredCollection {
                 .string(header)
                 .string(first)
                 .string(second);
-        return Value.raw(packing.toBytes(), type.contentType());
+        return Value.raw(packer.toBytes(), type.contentType());
     }
 }

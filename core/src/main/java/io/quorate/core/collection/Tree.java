@@ -38,7 +38,7 @@ public final class Tree {
     /** @param key guides the descent if it is not null, because a position may lie between two leaves */
     private record Edit(@Nullable Bytes key, int removed, Item item, Growth growth) {}
 
-    private record Piece(Bytes separator, Page page) {}
+    private record SplitPage(Bytes separator, Page page) {}
 
     private final PageBuffer pages;
     private final int inlineBytes;
@@ -87,7 +87,7 @@ public final class Tree {
         return items;
     }
 
-    /** Returns false if a page is missing. It goes on after that, so that the source learns of the others. */
+    /** Returns false if a page is missing. It continues, so that the source records all missing pages. */
     private boolean collect(Page page, long from, long to, List<Item> items) {
         if (page.isLeaf()) {
             for (int index = (int) Math.max(0, from); index < Math.min(to, page.entries()); index++) {
@@ -157,7 +157,7 @@ public final class Tree {
         size += 1 - removed;
         while (root.bytes() > (root.isLeaf() ? inlineBytes : INTERIOR_BYTES) && canSplit(root)) {
             List<Item> children = split(Bytes.EMPTY, root, growth).stream()
-                    .map(piece -> reference(piece.separator(), pages.add(piece.page()), piece.page()))
+                    .map(part -> reference(part.separator(), pages.add(part.page()), part.page()))
                     .toList();
             root = Page.ofHeight(root.height() + 1).splice(0, 0, children);
         }
@@ -177,19 +177,19 @@ public final class Tree {
         if (after == before) {
             return page;
         }
-        List<Piece> pieces = split(page.key(index), after, edit.growth());
-        if (pieces.size() == 1 && edit.removed() == 1) {
+        List<SplitPage> parts = split(page.key(index), after, edit.growth());
+        if (parts.size() == 1 && edit.removed() == 1) {
             pages.write(number, after);
             return page;
         }
-        int heir = edit.growth() == Growth.START ? pieces.size() - 1 : 0;
-        if (!pieces.get(heir).page().content().equals(before.content())) {
-            pages.write(number, pieces.get(heir).page());
+        int inPlaceIndex = edit.growth() == Growth.START ? parts.size() - 1 : 0;
+        if (!parts.get(inPlaceIndex).page().content().equals(before.content())) {
+            pages.write(number, parts.get(inPlaceIndex).page());
         }
-        List<Item> children = new ArrayList<>(pieces.size());
-        for (Piece piece : pieces) {
-            long pieceNumber = children.size() == heir ? number : pages.add(piece.page());
-            children.add(reference(piece.separator(), pieceNumber, piece.page()));
+        List<Item> children = new ArrayList<>(parts.size());
+        for (SplitPage part : parts) {
+            long partNumber = children.size() == inPlaceIndex ? number : pages.add(part.page());
+            children.add(reference(part.separator(), partNumber, part.page()));
         }
         return page.splice(index, index + 1, children);
     }
@@ -210,9 +210,9 @@ public final class Tree {
         return page.entries() >= 2 * minEntries(page);
     }
 
-    private static List<Piece> split(Bytes separator, Page page, Growth growth) {
+    private static List<SplitPage> split(Bytes separator, Page page, Growth growth) {
         if (page.bytes() <= maxBytes(page) || !canSplit(page)) {
-            return List.of(new Piece(separator, page));
+            return List.of(new SplitPage(separator, page));
         }
         int wanted = switch (growth) {
             case START -> 0;
@@ -221,12 +221,12 @@ public final class Tree {
         };
         int cut = Math.clamp(wanted, minEntries(page), page.entries() - minEntries(page));
         Page right = page.slice(cut, page.entries());
-        List<Piece> pieces = new ArrayList<>(split(separator, page.slice(0, cut), Growth.MIDDLE));
-        pieces.addAll(
+        List<SplitPage> parts = new ArrayList<>(split(separator, page.slice(0, cut), Growth.MIDDLE));
+        parts.addAll(
                 page.isLeaf()
                         ? split(shortestSeparator(page.key(cut - 1), page.key(cut)), right, Growth.MIDDLE)
                         : split(page.key(cut), right.withFirstKey(Bytes.EMPTY), Growth.MIDDLE));
-        return pieces;
+        return parts;
     }
 
     private static Bytes shortestSeparator(Bytes below, Bytes above) {

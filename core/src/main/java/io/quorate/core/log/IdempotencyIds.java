@@ -27,8 +27,8 @@ public final class IdempotencyIds {
     private IdempotencyIds() {}
 
     /** Returns the ID under which the outcome of the write is stored. */
-    public static Bytes of(WriteName name) {
-        return switch (name) {
+    public static Bytes of(WriteName writeId) {
+        return switch (writeId) {
             case IdempotencyKey key -> key.id();
             case SessionSequence sequence -> ofSession(sequence.session().opened());
         };
@@ -43,7 +43,7 @@ public final class IdempotencyIds {
     }
 
     /** Whether this is the ID of a {@link Session}. */
-    public static boolean isOfSession(Bytes id) {
+    public static boolean isSessionId(Bytes id) {
         return id.length() == SESSION_BYTES && id.at(0) == SESSION;
     }
 
@@ -56,19 +56,19 @@ public final class IdempotencyIds {
                 .array());
     }
 
-    public static boolean isOfSlot(Bytes id) {
+    public static boolean isSlotId(Bytes id) {
         return id.length() == MAX_BYTES && id.at(0) == SLOT;
     }
 
     /**
      * Whether the record counts toward a partition's limit of idempotency keys and sessions. Slot records do not: their
-     * number is limited by the gateways, and Redis clients must not use up the room of others.
+     * number is limited by the gateways, and Redis clients must not exhaust the limit for other clients.
      */
     public static boolean isCounted(Space space, Bytes id) {
-        return space == Space.IDEMPOTENCY && !isOfSlot(id);
+        return space == Space.IDEMPOTENCY && !isSlotId(id);
     }
 
     public static boolean isValid(Bytes id) {
-        return id.length() == IdempotencyKey.ID_BYTES || isOfSession(id) || isOfSlot(id) || id.equals(NOTIFICATIONS);
+        return id.length() == IdempotencyKey.ID_BYTES || isSessionId(id) || isSlotId(id) || id.equals(NOTIFICATIONS);
     }
 }

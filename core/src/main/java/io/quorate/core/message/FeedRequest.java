@@ -2,8 +2,8 @@ package io.quorate.core.message;
 
 /** Asks a partition's leader for pub/sub messages, from feature level 4. Positions are valid on every later leader. */
 public sealed interface FeedRequest {
-    /** How long a leader has to answer, not counting the wait of a long poll. */
-    int ANSWER_MILLIS = 1_000;
+    /** The timeout for a leader's reply, not counting the wait of a long poll. */
+    int REPLY_TIMEOUT_MILLIS = 1_000;
 
     int partition();
 
@@ -14,7 +14,7 @@ public sealed interface FeedRequest {
     record Poll(int partition, long afterIndex, int waitMillis) implements FeedRequest {
         @Override
         public long timeoutMillis() {
-            return (long) waitMillis + ANSWER_MILLIS;
+            return (long) waitMillis + REPLY_TIMEOUT_MILLIS;
         }
     }
 
@@ -26,7 +26,7 @@ public sealed interface FeedRequest {
     record FindEnd(int partition, long agoMillis) implements FeedRequest {
         @Override
         public long timeoutMillis() {
-            return ANSWER_MILLIS;
+            return REPLY_TIMEOUT_MILLIS;
         }
     }
 }

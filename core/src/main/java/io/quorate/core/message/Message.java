@@ -5,7 +5,7 @@ import io.quorate.core.redis.Reply;
 import java.util.List;
 
 /**
- * A message between two nodes. It may be lost, delayed or duplicated. Replies travel on the connection that the
+ * A message between two nodes. It may be lost, delayed or duplicated. Replies are sent on the connection that the
  * controller or the leader opened.
  */
 public sealed interface Message {

@@ -3,7 +3,7 @@ package io.quorate.core.message;
 import io.quorate.api.Bytes;
 import java.util.List;
 
-/** What a worker asks the other workers about their Redis clients and scripts, from feature level 4. Numbers are decimal. */
+/** A query to other workers about their Redis clients and scripts, from feature level 4. Numbers are decimal. */
 public record PeerQuery(Kind kind, List<Bytes> arguments) {
     /** The order is part of the wire format. */
     public enum Kind {

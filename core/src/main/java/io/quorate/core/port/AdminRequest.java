@@ -5,7 +5,7 @@ import io.quorate.core.backup.BackupState;
 import java.util.List;
 
 /**
- * A request to change the cluster's metadata. It travels unchanged from an HTTP handler, through {@link
+ * A request to change the cluster's metadata. It is passed unchanged from an HTTP handler, through {@link
  * ControllerService#submit}, to the active controller, which validates it and proposes a metadata record.
  */
 public sealed interface AdminRequest {
@@ -31,7 +31,7 @@ public sealed interface AdminRequest {
         }
     }
 
-    /** Removes permanently lost workers. */
+    /** Removes permanently lost workers, like {@code CLUSTER FORGET} in Redis. */
     record Forget(List<String> workers) implements AdminRequest {
         public Forget {
             if (workers.isEmpty()) {

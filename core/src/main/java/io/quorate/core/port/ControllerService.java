@@ -102,7 +102,7 @@ public interface ControllerService {
     /**
      * The rollout of the cluster's settings to the partitions.
      *
-     * @param inForce the settings that the partitions currently use
+     * @param inForce the effective settings, which the partitions currently use
      * @param behind the number of partitions that have not adopted the latest settings
      * @param waitsFor a description of what blocks all of them; empty if at least one can proceed
      */

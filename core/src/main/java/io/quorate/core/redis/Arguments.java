@@ -6,33 +6,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The arguments of a command; index 0 is the command name. */
-public record Arguments(List<Bytes> words) {
+/** The arguments of a command, like {@code argv} in Redis; index 0 is the command name. */
+public record Arguments(List<Bytes> argv) {
     private static final int MAX_NUMBER_BYTES = 20;
 
     public int count() {
-        return words.size();
+        return argv.size();
     }
 
     public Bytes at(int index) {
-        return words.get(index);
+        return argv.get(index);
     }
 
     public List<Bytes> from(int index) {
-        return words.subList(index, words.size());
+        return argv.subList(index, argv.size());
     }
 
     /** Returns the command name in lower case, as in Redis error messages. */
     public String name() {
-        return words.getFirst().toString().toLowerCase(Locale.ROOT);
+        return argv.getFirst().toString().toLowerCase(Locale.ROOT);
     }
 
     /** Returns an argument as an upper-case keyword. */
-    public String word(int index) {
-        return word(at(index));
+    public String keyword(int index) {
+        return keyword(at(index));
     }
 
-    public static String word(Bytes given) {
+    public static String keyword(Bytes given) {
         return new String(given.toArray(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }
 
@@ -49,7 +49,7 @@ public record Arguments(List<Bytes> words) {
         try {
             long number = Long.parseLong(text);
             return Long.toString(number).equals(text) ? Optional.of(number) : Optional.empty();
-        } catch (NumberFormatException notOne) {
+        } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }
     }

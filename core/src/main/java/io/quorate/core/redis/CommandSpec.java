@@ -49,7 +49,7 @@ public record CommandSpec<H>(
     /** The positions of the keys depend on the arguments. */
     private static final String MOVABLE_KEYS = "movablekeys";
 
-    /** The command waits on purpose. */
+    /** The command may block the client. */
     public static final String BLOCKING = "blocking";
 
     public CommandSpec(
@@ -117,8 +117,8 @@ public record CommandSpec<H>(
                 name, arity, family, flags, firstKey, lastKey, step, destination, movableKeys, summary, other);
     }
 
-    public boolean acceptsArity(int words) {
-        return arity >= 0 ? words == arity : words >= -arity;
+    public boolean acceptsArity(int argc) {
+        return arity >= 0 ? argc == arity : argc >= -arity;
     }
 
     /** Whether the command may change a key or publish a message. */

@@ -52,8 +52,8 @@ public record Glob(Bytes pattern) {
             case '?' -> in + 1;
             case '[' -> oneOf(found, in + 1);
             case '\\' -> {
-                int meant = Math.min(in + 1, pattern.length() - 1);
-                yield pattern.at(meant) == found ? meant + 1 : NONE;
+                int escaped = Math.min(in + 1, pattern.length() - 1);
+                yield pattern.at(escaped) == found ? escaped + 1 : NONE;
             }
             default -> pattern.at(in) == found ? in + 1 : NONE;
         };

@@ -119,8 +119,8 @@ public final class Keyspace {
     }
 
     /**
-     * Stores a changed collection, keeping the key's TTL, and announces the events. Only a stream can be empty: any other
-     * key is then deleted. To replace a key's value with a new collection, delete the key first.
+     * Stores a changed collection, keeping the key's TTL, and publishes the keyspace events. Only a stream can be
+     * empty: any other key is then deleted. To replace a key's value with a new collection, delete the key first.
      */
     public void save(Bytes key, StoredCollection collection, String... events) {
         boolean isRemoved = collection.length() == 0 && collection.type() != CollectionType.STREAM;
@@ -131,10 +131,10 @@ public final class Keyspace {
             put(key, encode(key, collection), new Lifetime.Keep());
         }
         for (String event : events) {
-            announce(KeyspaceEvents.classOf(collection.type()), event, key);
+            notifyKeyspaceEvent(KeyspaceEvents.classOf(collection.type()), event, key);
         }
         if (isRemoved && delete(key)) {
-            announce(KeyspaceEvents.GENERIC, "del", key);
+            notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "del", key);
         }
     }
 
@@ -238,7 +238,7 @@ public final class Keyspace {
             return;
         }
         if (context.events().has(KeyspaceEvents.NEW) && !exists(key)) {
-            announce(KeyspaceEvents.NEW, "new", key);
+            notifyKeyspaceEvent(KeyspaceEvents.NEW, "new", key);
         }
         markDatabase();
         if (lifetime instanceof Lifetime.Keep) {
@@ -293,17 +293,17 @@ public final class Keyspace {
     }
 
     /** Publishes a keyspace notification, if its type is enabled. */
-    public void announce(char type, String event, Bytes key) {
+    public void notifyKeyspaceEvent(char type, String event, Bytes key) {
         context.events().messages(type, event, context.database(), key).forEach(this::add);
     }
 
     /**
-     * Announces the expiry of the keys that the unit overwrites, before its other messages. Nobody else would, because
-     * these keys are no longer found as expired. It stops looking once it has read as much as a unit may.
+     * Publishes {@code expired} events for the expired keys that the unit overwrites, before its other messages. The
+     * expiry sweep would no longer find these keys. It stops looking once it has read as much as a unit may.
      *
      * @param isExpired whether a stored key has a record that has expired
      */
-    public void announceOverwritten(Predicate<Bytes> isExpired) {
+    public void notifyOverwrittenExpired(Predicate<Bytes> isExpired) {
         if (!context.events().has(KeyspaceEvents.EXPIRED) || budget.isExceeded()) {
             return;
         }

@@ -28,7 +28,7 @@ public record KeyspaceEvents(String flags, long version) {
 
     private static final String OTHERS = "nKEm";
 
-    /** The first word of {@link #toUnit}. It is in no command table, so no client can send it. */
+    /** The command name of {@link #toUnit}. It is in no command table, so no client can send it. */
     private static final Bytes COMMAND = Bytes.utf8("QUORATE.EVENTS");
 
     /** Validates the argument of CONFIG SET, and returns its flags; empty if it has an unknown letter. */
@@ -67,7 +67,7 @@ public record KeyspaceEvents(String flags, long version) {
                 .map(version -> new KeyspaceEvents(command.at(1).toString(), version));
     }
 
-    /** Returns the messages that announce the expiry of a stored key. */
+    /** Returns the keyspace notifications for the expiry of a stored key. */
     public List<Publication> expired(Bytes storedKey) {
         for (int database = has(EXPIRED) ? Databases.COUNT - 1 : -1; database >= 0; database--) {
             Bytes prefix = Databases.prefix(database);
@@ -92,7 +92,7 @@ public record KeyspaceEvents(String flags, long version) {
         return flags.indexOf(flag) >= 0;
     }
 
-    /** Returns the messages that announce an event on a key of a database. */
+    /** Returns the keyspace notifications for an event on a key of a database. */
     public List<Publication> messages(char type, String event, int database, Bytes key) {
         if (!has(type)) {
             return List.of();

@@ -46,7 +46,8 @@ public final class Numbers {
     }
 
     public static boolean isInfinite(Bytes given) {
-        return given.length() <= "-INFINITY".length() && Arguments.word(given).matches("[+-]?INF(INITY)?");
+        return given.length() <= "-INFINITY".length()
+                && Arguments.keyword(given).matches("[+-]?INF(INITY)?");
     }
 
     /** Parses a decimal; empty if it is malformed or has too many digits. */
@@ -58,7 +59,7 @@ public final class Numbers {
             BigDecimal number = new BigDecimal(new String(given.toArray(), StandardCharsets.ISO_8859_1));
             boolean fits = Math.abs((long) number.scale()) <= MAX_NUMBER_BYTES && isInRange(number);
             return fits ? Optional.of(number) : Optional.empty();
-        } catch (NumberFormatException notOne) {
+        } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }
     }

@@ -70,7 +70,7 @@ public final class PageOverlay implements PageSource {
         changedBytes += content.length() + (before == null ? PAGE_CHANGE_BYTES + pageKey.length() : -before.length());
     }
 
-    /** Forgets the changes to all collections but these. */
+    /** Discards the changes to all collections but these. */
     void retain(Set<Bytes> ids) {
         changed.keySet().retainAll(ids);
     }
@@ -88,7 +88,7 @@ public final class PageOverlay implements PageSource {
         return count;
     }
 
-    /** Whether the partition did not supply a page, so that the unit's result means nothing. */
+    /** Whether the partition did not supply a page, so that the unit's result is invalid. */
     public boolean hasMissed() {
         return hasMissed;
     }

@@ -32,7 +32,7 @@ public sealed interface RunOutcome {
     record ScriptMissing() implements RunOutcome {}
 
     /**
-     * Leader → gateway: this step of a blocking command has taken nothing.
+     * Leader → gateway: this step of a blocking command has consumed no element.
      *
      * @param ticket see {@link RunRequest.Wait}
      * @param command the command for the following steps, without the {@code $} of XREAD

@@ -58,7 +58,7 @@ public record RunRequest(
 
         /** Their order is part of the message format. */
         public enum Step {
-            /** Runs the command, and queues the waiter if there is nothing to take. */
+            /** Runs the command, and queues the waiter if no element is available. */
             ATTEMPT,
             /** Queues the waiter, unless it is queued. */
             RENEW,

@@ -28,12 +28,12 @@ public interface ScriptEngine {
         /**
          * Runs a command for {@code redis.call} or {@code redis.pcall}; an error is a {@link Reply.Failure}.
          *
-         * @param words at least one
+         * @param argv at least one
          */
-        Reply call(List<Bytes> words);
+        Reply call(List<Bytes> argv);
 
         /** Whether the command exists and the user may run it, for {@code redis.acl_check_cmd}; empty if it is unknown. */
-        Optional<Boolean> isAllowed(List<Bytes> words);
+        Optional<Boolean> isAllowed(List<Bytes> argv);
 
         /** Rejects all further write commands, for a script with the flag {@code no-writes}. */
         void forbidWrites();

@@ -27,8 +27,8 @@ public record Unit(List<Arguments> commands, boolean isTransaction, Map<Bytes, R
     public long bytes() {
         long sum = 0;
         for (Arguments command : commands) {
-            for (Bytes word : command.words()) {
-                sum += word.length() + Integer.BYTES;
+            for (Bytes argument : command.argv()) {
+                sum += argument.length() + Integer.BYTES;
             }
         }
         return sum;

@@ -144,12 +144,12 @@ public final class ReplicaRoles implements Replica.Role {
     }
 
     /** Steps down and cancels all requests and store work, because the replica is being dropped. */
-    public void retire() {
+    public void close() {
         depose();
         follower.termRaised();
         fencing.termRaised();
         receiver.cancel();
-        replica.retire();
+        replica.close();
     }
 
     /** Whether to accept a leader's request. A stale term is rejected and a higher term is adopted. */

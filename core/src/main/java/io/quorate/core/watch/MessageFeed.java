@@ -34,7 +34,7 @@ public final class MessageFeed {
     /** A message, and the log entry that holds it. */
     public record Delivery(int partition, long index, Publication publication) {}
 
-    private static final class Lane {
+    private static final class PartitionState {
         final Deque<Delivery> buffered = new ArrayDeque<>();
 
         /** The partitions whose first buffered message waits for this one. */
@@ -52,10 +52,10 @@ public final class MessageFeed {
         boolean isPolling;
         boolean isFindingEnd;
 
-        /** The sync and the awaited entry when the end was last asked for. */
-        long askedInSync;
+        /** The sync and the awaited entry when the end was last requested. */
+        long requestedInSync;
 
-        long askedFor;
+        long requestedIndex;
 
         /** Every message up to this entry is delivered. */
         long passed() {
@@ -63,7 +63,7 @@ public final class MessageFeed {
         }
     }
 
-    private final List<Lane> lanes = new ArrayList<>();
+    private final List<PartitionState> states = new ArrayList<>();
 
     /** The partitions that may need a request, and those that may have a message to deliver. */
     private final BitSet toRequest = new BitSet();
@@ -76,7 +76,7 @@ public final class MessageFeed {
     private final BitSet paused = new BitSet();
 
     /** The partitions whose end the running sync has not read, and those whose end is not yet delivered. */
-    private final BitSet unanswered = new BitSet();
+    private final BitSet awaitingEnd = new BitSet();
 
     private final BitSet behind = new BitSet();
 
@@ -84,7 +84,7 @@ public final class MessageFeed {
     private long runningSync;
     private long completedSync;
 
-    /** When the first sync completed. Subscribers are owed every later message. */
+    /** When the first sync completed. Subscribers must receive every later message. */
     private long firstSyncMillis;
 
     private long bufferedBytes;
@@ -93,7 +93,7 @@ public final class MessageFeed {
 
     public MessageFeed(int partitions) {
         for (int partition = 0; partition < partitions; partition++) {
-            lanes.add(new Lane());
+            states.add(new PartitionState());
         }
     }
 
@@ -110,7 +110,7 @@ public final class MessageFeed {
      */
     public long synced(long nowMillis) {
         // A message may wait for a partition that is failing, so its partition need not catch up then.
-        if (completedSync < runningSync && unanswered.isEmpty() && (behind.isEmpty() || hasFailures())) {
+        if (completedSync < runningSync && awaitingEnd.isEmpty() && (behind.isEmpty() || hasFailures())) {
             firstSyncMillis = completedSync == 0 ? nowMillis : firstSyncMillis;
             completedSync = runningSync;
         }
@@ -121,9 +121,9 @@ public final class MessageFeed {
     public List<FeedRequest> nextRequests(long nowMillis) {
         if (requestedSync > runningSync && completedSync == runningSync) {
             runningSync++;
-            toRequest.set(0, lanes.size());
-            unanswered.set(0, lanes.size());
-            unanswered.andNot(failing);
+            toRequest.set(0, states.size());
+            awaitingEnd.set(0, states.size());
+            awaitingEnd.andNot(failing);
         }
         List<FeedRequest> requests = new ArrayList<>();
         toRequest.andNot(paused);
@@ -135,32 +135,33 @@ public final class MessageFeed {
     }
 
     private void addRequests(int partition, long nowMillis, List<FeedRequest> requests) {
-        Lane lane = lanes.get(partition);
-        boolean isNew = lane.received == UNKNOWN;
+        PartitionState state = states.get(partition);
+        boolean isNew = state.received == UNKNOWN;
         boolean needsEnd = isNew
-                || unanswered.get(partition)
+                || awaitingEnd.get(partition)
                 || failing.get(partition)
-                || lane.awaited > Math.max(lane.received, lane.end.index());
-        if (needsEnd && !lane.isFindingEnd) {
-            lane.isFindingEnd = true;
-            lane.askedInSync = runningSync;
-            lane.askedFor = lane.awaited;
+                || state.awaited > Math.max(state.received, state.end.index());
+        if (needsEnd && !state.isFindingEnd) {
+            state.isFindingEnd = true;
+            state.requestedInSync = runningSync;
+            state.requestedIndex = state.awaited;
             // The leader may read its clock as late as the request's timeout.
-            long agoMillis = isNew && completedSync > 0 ? nowMillis - firstSyncMillis + FeedRequest.ANSWER_MILLIS : 0;
+            long agoMillis =
+                    isNew && completedSync > 0 ? nowMillis - firstSyncMillis + FeedRequest.REPLY_TIMEOUT_MILLIS : 0;
             requests.add(new FeedRequest.FindEnd(partition, agoMillis));
         }
-        if (!isNew && !lane.isPolling && lane.buffered.isEmpty()) {
-            lane.isPolling = true;
-            requests.add(new FeedRequest.Poll(partition, lane.received, WAIT_MILLIS));
+        if (!isNew && !state.isPolling && state.buffered.isEmpty()) {
+            state.isPolling = true;
+            requests.add(new FeedRequest.Poll(partition, state.received, WAIT_MILLIS));
         }
     }
 
     public void onReply(FeedRequest request, FeedOutcome outcome) {
         int partition = request.partition();
-        Lane lane = lanes.get(partition);
+        PartitionState state = states.get(partition);
         switch (request) {
-            case FeedRequest.Poll _ -> lane.isPolling = false;
-            case FeedRequest.FindEnd _ -> lane.isFindingEnd = false;
+            case FeedRequest.Poll _ -> state.isPolling = false;
+            case FeedRequest.FindEnd _ -> state.isFindingEnd = false;
         }
         failing.set(partition, outcome instanceof FeedOutcome.NotServed);
         switch (outcome) {
@@ -169,11 +170,11 @@ public final class MessageFeed {
             case FeedOutcome.NotServed(Problem problem, String detail) -> {
                 gap = problem == Problem.POSITION_GONE ? Optional.of(detail) : gap;
                 paused.set(partition);
-                unanswered.clear(partition);
+                awaitingEnd.clear(partition);
             }
         }
-        if (lane.received != UNKNOWN && lane.received >= lane.end.lastMessageIndex()) {
-            lane.received = Math.max(lane.received, lane.end.index());
+        if (state.received != UNKNOWN && state.received >= state.end.lastMessageIndex()) {
+            state.received = Math.max(state.received, state.end.index());
         }
         toRequest.set(partition);
         toDeliver.set(partition);
@@ -181,65 +182,65 @@ public final class MessageFeed {
     }
 
     private void buffer(int partition, FeedOutcome.Messages messages) {
-        Lane lane = lanes.get(partition);
+        PartitionState state = states.get(partition);
         for (FeedOutcome.Published entry : messages.entries()) {
             for (Publication publication : entry.publications()) {
-                lane.buffered.addLast(new Delivery(partition, entry.index(), publication));
+                state.buffered.addLast(new Delivery(partition, entry.index(), publication));
                 bufferedBytes += publication.bytes();
             }
         }
-        lane.received = Math.max(lane.received, messages.upToIndex());
+        state.received = Math.max(state.received, messages.upToIndex());
         if (bufferedBytes > MAX_BUFFERED_BYTES) {
             gap = Optional.of("more than " + MAX_BUFFERED_BYTES + " bytes of messages were waiting for delivery");
         }
     }
 
     private void foundEnd(FeedRequest.FindEnd request, FeedOutcome.End end) {
-        Lane lane = lanes.get(request.partition());
+        PartitionState state = states.get(request.partition());
         if (request.agoMillis() > 0) {
-            lane.received = end.index();
+            state.received = end.index();
             return;
         }
-        if (lane.received == UNKNOWN) {
+        if (state.received == UNKNOWN) {
             if (completedSync > 0) {
                 // Subscribers were acknowledged meanwhile, and this end may be after their first messages.
                 return;
             }
-            lane.received = end.index();
+            state.received = end.index();
         }
-        if (end.index() < lane.askedFor) {
+        if (end.index() < state.requestedIndex) {
             gap = Optional.of("the log of partition " + request.partition() + " has lost entries");
         }
-        lane.end = end;
-        if (lane.askedInSync == runningSync && unanswered.get(request.partition())) {
-            unanswered.clear(request.partition());
+        state.end = end;
+        if (state.requestedInSync == runningSync && awaitingEnd.get(request.partition())) {
+            awaitingEnd.clear(request.partition());
             behind.set(request.partition());
         }
     }
 
     private void advanced(int partition) {
-        Lane lane = lanes.get(partition);
-        if (lane.passed() >= lane.end.index()) {
+        PartitionState state = states.get(partition);
+        if (state.passed() >= state.end.index()) {
             behind.clear(partition);
         }
-        toDeliver.or(lane.successors);
-        lane.successors.clear();
+        toDeliver.or(state.successors);
+        state.successors.clear();
     }
 
-    /** Returns the next message to deliver. Partitions take turns, a reply at a time. */
+    /** Returns the next message to deliver. Partitions are served round-robin, a reply at a time. */
     public Optional<Delivery> next() {
         while (gap.isEmpty() && !toDeliver.isEmpty()) {
             int following = toDeliver.nextSetBit(delivering);
             delivering = following >= 0 ? following : toDeliver.nextSetBit(0);
-            Lane lane = lanes.get(delivering);
-            if (lane.buffered.isEmpty() || waitsForPredecessor(lane.buffered.getFirst())) {
+            PartitionState state = states.get(delivering);
+            if (state.buffered.isEmpty() || waitsForPredecessor(state.buffered.getFirst())) {
                 toDeliver.clear(delivering);
                 continue;
             }
-            Delivery delivery = lane.buffered.removeFirst();
+            Delivery delivery = state.buffered.removeFirst();
             bufferedBytes -= delivery.publication().bytes();
             advanced(delivering);
-            if (lane.buffered.isEmpty()) {
+            if (state.buffered.isEmpty()) {
                 toRequest.set(delivering++);
             }
             return Optional.of(delivery);
@@ -251,10 +252,10 @@ public final class MessageFeed {
     private boolean waitsForPredecessor(Delivery delivery) {
         Optional<Publication.Predecessor> after = delivery.publication()
                 .after()
-                .filter(each -> each.partition() < lanes.size()
-                        && lanes.get(each.partition()).passed() < each.index());
+                .filter(each -> each.partition() < states.size()
+                        && states.get(each.partition()).passed() < each.index());
         after.ifPresent(predecessor -> {
-            Lane other = lanes.get(predecessor.partition());
+            PartitionState other = states.get(predecessor.partition());
             other.awaited = Math.max(other.awaited, predecessor.index());
             other.successors.set(delivery.partition());
             toRequest.set(predecessor.partition());

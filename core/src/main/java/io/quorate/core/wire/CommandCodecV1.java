@@ -103,17 +103,17 @@ public final class CommandCodecV1 {
     static WriteRequest readRequest(ByteReader reader) {
         List<Command> commands = readCommands(reader);
         int kind = reader.u8();
-        Optional<WriteName> name = switch (kind) {
+        Optional<WriteName> writeId = switch (kind) {
             case NOT_IDEMPOTENT -> Optional.empty();
             case IDEMPOTENCY_KEY -> Optional.of(readIdempotencyKey(reader));
             case SESSION_SEQUENCE -> Optional.of(readSessionSequence(reader));
             default -> throw reader.unknown("idempotency kind", kind);
         };
         boolean isPartitionWide = commands.stream().anyMatch(WriteRequest::isOfWholePartition);
-        if (isPartitionWide && (commands.size() > 1 || name.isPresent())) {
+        if (isPartitionWide && (commands.size() > 1 || writeId.isPresent())) {
             throw reader.malformed("partition-wide command in a multi-command or idempotent write");
         }
-        return new WriteRequest(commands, name);
+        return new WriteRequest(commands, writeId);
     }
 
     private static SessionSequence readSessionSequence(ByteReader reader) {

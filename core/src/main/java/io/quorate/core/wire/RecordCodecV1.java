@@ -13,7 +13,7 @@ import io.quorate.api.Value;
  * body   = head:u8 modified:zigzag [(expires - modified):zigzag] [origin:text] [contentType:text] content:bytes
  * </pre>
  *
- * <p>Bit 6 of the head announces the expiry time and bit 7 the origin. The low bits belong to {@link ValueCodecV1}.
+ * <p>Bit 6 of the head indicates an expiry time and bit 7 the origin. The low bits belong to {@link ValueCodecV1}.
  */
 public final class RecordCodecV1 {
     static final int VERSION = 1;

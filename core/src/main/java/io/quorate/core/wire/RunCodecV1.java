@@ -146,15 +146,15 @@ public final class RunCodecV1 {
     }
 
     private static void writeCommand(ByteWriter writer, Arguments command) {
-        writer.list(command.words(), MAX, (out, word) -> out.bytes(word, MAX));
+        writer.list(command.argv(), MAX, (out, argument) -> out.bytes(argument, MAX));
     }
 
     private static Arguments readCommand(ByteReader reader) {
-        List<Bytes> words = reader.list(MAX, 1, in -> in.bytes(MAX));
-        if (words.isEmpty()) {
+        List<Bytes> argv = reader.list(MAX, 1, in -> in.bytes(MAX));
+        if (argv.isEmpty()) {
             throw reader.malformed("empty command");
         }
-        return new Arguments(words);
+        return new Arguments(argv);
     }
 
     static void writePublication(ByteWriter writer, Publication publication) {

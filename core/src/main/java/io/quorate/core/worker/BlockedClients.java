@@ -26,7 +26,7 @@ import java.util.TreeSet;
  * client until it can wake it for the next attempt. Meanwhile the client <em>renews</em> its place, periodically and at each
  * new leader.
  *
- * <p>Only an attempt can pop, so a client that times out while none is in flight has taken nothing.
+ * <p>Only an attempt can pop, so a client that times out while none is in flight has consumed no element.
  */
 final class BlockedClients {
 
@@ -85,7 +85,7 @@ final class BlockedClients {
             .thenComparingLong(client -> client.requestId));
     private long bytes;
 
-    /** Starts at a pseudorandom number, so that it meets no request ID of a client or of another incarnation. */
+    /** Starts at a pseudorandom number, so that it collides with no request ID of a client or of another incarnation. */
     private long lastSentId;
 
     BlockedClients(WorkerContext context, Gateway gateway) {

@@ -38,7 +38,7 @@ final class DirectiveHandler {
      * Restores the tombstone of a replica dropped before startup, and writes it to the store, which may not have it
      * yet.
      */
-    void rememberDropped(ReplicaMeta meta) {
+    void restoreTombstone(ReplicaMeta meta) {
         dropped.put(meta.partition(), meta);
         context.emit(new Effect.Flush(meta.partition(), meta, FrozenTable.empty()));
     }
@@ -61,10 +61,10 @@ final class DirectiveHandler {
                         held -> held.fence(controller, fence), () -> notHeld(controller, fence.partition()));
             case Directive.Lead lead ->
                 replica.ifPresentOrElse(held -> lead(held, lead), () -> notHeld(controller, lead.partition()));
-            case Directive.SetLearners feed ->
+            case Directive.SetLearners setLearners ->
                 replica.flatMap(ReplicaRoles::leader)
-                        .filter(leader -> leader.term().number() == feed.term())
-                        .ifPresent(leader -> leader.updateLearners(feed.learners()));
+                        .filter(leader -> leader.term().number() == setLearners.term())
+                        .ifPresent(leader -> leader.updateLearners(setLearners.learners()));
         }
     }
 
@@ -101,7 +101,7 @@ final class DirectiveHandler {
     private void drop(ReplicaRoles replica, Directive.Drop directive) {
         long term = Math.max(directive.term(), replica.replica().term());
         int generation = replica.replica().lastGeneration();
-        replica.retire();
+        replica.close();
         replicas.remove(replica.partition);
         ReplicaMeta meta = ReplicaMeta.dropped(replica.partition, generation, term);
         dropped.put(replica.partition, meta);

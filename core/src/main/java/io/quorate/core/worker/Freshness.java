@@ -76,7 +76,7 @@ final class Freshness {
 
     /** Records that a state with this position contains every write acknowledged before that time. */
     private void addProof(int partition, long sinceNanos, LogPosition position) {
-        forgetAfterClockStep();
+        invalidateAfterClockStep();
         if (sinceNanos < steps.lastNanos()) {
             return;
         }
@@ -94,7 +94,7 @@ final class Freshness {
 
     /** Returns an upper bound on the staleness of the state at {@code applied}; empty if none is known. */
     OptionalLong stalenessNanos(int partition, LogPosition applied) {
-        forgetAfterClockStep();
+        invalidateAfterClockStep();
         Deque<Proof> known = proofs.getOrDefault(partition, new ArrayDeque<>());
         Proof reached = null;
         while (!known.isEmpty()
@@ -112,7 +112,7 @@ final class Freshness {
      * Discards all proofs after a clock step. A suspended machine's monotonic clock stops while its replicas grow
      * stale.
      */
-    private void forgetAfterClockStep() {
+    private void invalidateAfterClockStep() {
         if (steps.stepped(context.now())) {
             proofs.clear();
         }

@@ -254,15 +254,15 @@ final class Gateway {
     }
 
     /** Sends the read to a replica in this region. It goes to the leader unless a usable reply arrives in time. */
-    void submitToNeighbour(long requestId, ReadRequest read, long deadlineNanos, String neighbour) {
+    void submitToNearbyReplica(long requestId, ReadRequest read, long deadlineNanos, String nearbyReplica) {
         var request = new GatewayRequest(requestId, new ClientRequest.Read(read), context.nanos(), deadlineNanos);
         if (admit(request)) {
             var local = new ClientRequest.Read(ReadRequest.local(read.key()));
             int partition = partitionOf(request).orElseThrow();
-            request.sentToNeighbour = true;
+            request.sentToNearbyReplica = true;
             park(request, context.nanos() + RegionalReads.TIMEOUT_NANOS);
             context.emit(
-                    new Effect.SendForward(neighbour, "", new ForwardedRequest(requestId, partition, 0, 0, local)));
+                    new Effect.SendForward(nearbyReplica, "", new ForwardedRequest(requestId, partition, 0, 0, local)));
         }
     }
 
@@ -289,7 +289,7 @@ final class Gateway {
             reject(request, Problem.NOT_READY, tooFewWorkersDetail());
             return;
         }
-        if (partitioning != null && !request.isOfOnePartition(partitioning)) {
+        if (partitioning != null && !request.isSinglePartition(partitioning)) {
             reject(request, Problem.BAD_REQUEST, "all keys of an atomic write must be in the same partition");
             return;
         }
@@ -367,7 +367,7 @@ final class Gateway {
             blocked.wake(requestId);
         }
         GatewayRequest request = requests.get(reply.requestId());
-        if (request == null || !(request.sentToNeighbour || request.location instanceof Location.Forwarded)) {
+        if (request == null || !(request.sentToNearbyReplica || request.location instanceof Location.Forwarded)) {
             return;
         }
         switch (reply) {
@@ -382,7 +382,7 @@ final class Gateway {
     private Optional<Integer> held(GatewayRequest request) {
         return partitionOf(request)
                 .filter(partition ->
-                        request.sentToNeighbour || replicas.find(partition).isPresent());
+                        request.sentToNearbyReplica || replicas.find(partition).isPresent());
     }
 
     /** Handles the reply of a leader on this worker. */
@@ -411,9 +411,9 @@ final class Gateway {
                     finish(request, new ClientReply.Ran(done));
                 }
             }
-            case RunOutcome.Blocked nothing -> {
-                if (context.rules.isFinalReply(nothing.isRetry(), request.mayBeInLog)) {
-                    finish(request, new ClientReply.Ran(nothing));
+            case RunOutcome.Blocked blockedOutcome -> {
+                if (context.rules.isFinalReply(blockedOutcome.isRetry(), request.mayBeInLog)) {
+                    finish(request, new ClientReply.Ran(blockedOutcome));
                 }
             }
             case RunOutcome.Woken _ -> {}
@@ -452,7 +452,7 @@ final class Gateway {
     }
 
     private void completeRead(GatewayRequest request, ReadOutcome outcome) {
-        Optional<ReadOutcome> usable = request.sentToNeighbour
+        Optional<ReadOutcome> usable = request.sentToNearbyReplica
                         && request.request instanceof ClientRequest.Read clientRequest
                 ? RegionalReads.validate(
                         clientRequest.request(), outcome, partitionOf(request).orElseThrow(), freshness)

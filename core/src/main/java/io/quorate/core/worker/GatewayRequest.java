@@ -52,7 +52,7 @@ final class GatewayRequest {
     boolean mayBeInLog;
 
     /** Whether the read first went to a replica in this region, whose reply may still arrive. */
-    boolean sentToNeighbour;
+    boolean sentToNearbyReplica;
 
     /** The slot of a Redis request that writes. */
     Optional<RunRequest.Attempt> slot = Optional.empty();
@@ -94,13 +94,13 @@ final class GatewayRequest {
     }
 
     /** Cached, because the check is expensive for many keys. */
-    boolean isOfOnePartition(Partitioning partitioning) {
+    boolean isSinglePartition(Partitioning partitioning) {
         isChecked = isChecked || request.isSinglePartition(partitioning);
         return isChecked;
     }
 
     /** Converts the timings in a leader's reply to this worker's clock, assuming symmetric network latency. */
-    ClientReply withLocalTimings(ClientReply response, Now now, String here) {
+    ClientReply withLocalTimings(ClientReply response, Now now, String localWorker) {
         if (!(response instanceof ClientReply.Written(Outcome.Applied applied))) {
             return response;
         }
@@ -109,7 +109,8 @@ final class GatewayRequest {
                     long roundTrip = (now.monotonicNanos() - forwardedNanos) / NANOS_PER_MICRO;
                     long onNetwork = Math.max(0, roundTrip - explanation.explainedMicros());
                     long queued = (forwardedNanos - receivedNanos) / NANOS_PER_MICRO;
-                    return new ClientReply.Written(applied.with(explanation.takenBy(here, queued + onNetwork / 2)));
+                    return new ClientReply.Written(
+                            applied.with(explanation.takenBy(localWorker, queued + onNetwork / 2)));
                 })
                 .orElse(response);
     }

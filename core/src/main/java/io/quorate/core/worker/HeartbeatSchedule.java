@@ -11,7 +11,7 @@ import io.quorate.core.cluster.Now;
  */
 public final class HeartbeatSchedule {
     /** The number of intervals between the heartbeats of an idle worker. */
-    public static final int QUIET_INTERVALS = 10;
+    public static final int IDLE_INTERVALS = 10;
 
     private final long intervalMillis;
     private long sentNanos;
@@ -51,7 +51,7 @@ public final class HeartbeatSchedule {
      * @return the pause to announce, see {@link io.quorate.core.message.Heartbeat#quietMillis}
      */
     public long sent(WorkerCore core, boolean idle, Now now) {
-        quietMillis = idle && !hasUpdates(core) ? intervalMillis * (QUIET_INTERVALS - 1) : 0;
+        quietMillis = idle && !hasUpdates(core) ? intervalMillis * (IDLE_INTERVALS - 1) : 0;
         sentNanos = now.monotonicNanos();
         requests = core.requestCount();
         return quietMillis;

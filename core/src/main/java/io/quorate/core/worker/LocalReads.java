@@ -97,11 +97,11 @@ final class LocalReads {
     }
 
     private void readRemotely(long requestId, ReadRequest request, long deadlineNanos) {
-        Optional<String> neighbour = gateway.partitionOf(request.key())
+        Optional<String> nearbyReplica = gateway.partitionOf(request.key())
                 .flatMap(gateway.map()::route)
-                .flatMap(route -> RegionalReads.neighbour(request, route, gateway.map(), context.self.worker()));
-        if (neighbour.isPresent()) {
-            gateway.submitToNeighbour(requestId, request, deadlineNanos, neighbour.get());
+                .flatMap(route -> RegionalReads.nearbyReplica(request, route, gateway.map(), context.self.worker()));
+        if (nearbyReplica.isPresent()) {
+            gateway.submitToNearbyReplica(requestId, request, deadlineNanos, nearbyReplica.get());
         } else if (request.consistency() == Consistency.LOCAL
                 && request.minRevision().equals(Revision.NONE)) {
             respond(

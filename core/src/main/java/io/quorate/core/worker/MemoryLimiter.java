@@ -69,9 +69,9 @@ final class MemoryLimiter {
         if (held.unflushedBytes() > tableBytes) {
             return WorkerContext.MemoryHeadroom.NONE;
         }
-        boolean little =
+        boolean isLow =
                 held.unflushedBytes() > tableBytes / 4 * 3 || held.uncommittedBytes() > context.settings.requestBytes();
-        return little ? WorkerContext.MemoryHeadroom.LITTLE : WorkerContext.MemoryHeadroom.ENOUGH;
+        return isLow ? WorkerContext.MemoryHeadroom.LOW : WorkerContext.MemoryHeadroom.SUFFICIENT;
     }
 
     /** Drops read caches, oldest first, until about {@code wantedBytes} are free or none is left. */

@@ -13,17 +13,17 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Keeps stale reads within a region. A worker without a replica first queries a neighbour, a replica in its own region,
+ * Keeps stale reads within a region. A worker without a replica first queries a nearby replica, one in its own region,
  * and then checks whether the reply is fresh enough.
  */
 final class RegionalReads {
-    /** How long to wait for the neighbour before querying the leader. */
+    /** How long to wait for the nearby replica before querying the leader. */
     static final long TIMEOUT_NANOS = 100 * Now.NANOS_PER_MILLI;
 
     private RegionalReads() {}
 
-    /** Returns the neighbour to query; empty if there is none, or if a bounded read's leader is in this region. */
-    static Optional<String> neighbour(ReadRequest read, PartitionRoute route, ClusterMap map, String self) {
+    /** Returns the nearby replica to query; empty if there is none, or if a bounded read's leader is in this region. */
+    static Optional<String> nearbyReplica(ReadRequest read, PartitionRoute route, ClusterMap map, String self) {
         String region = map.regions().get(self);
         if (region == null || route.configuration().memberOf(self).isPresent()) {
             return Optional.empty();

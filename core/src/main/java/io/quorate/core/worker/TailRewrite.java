@@ -41,7 +41,7 @@ final class TailRewrite {
     void run() {
         long older = checkpointBefore;
         checkpointBefore = context.lastSequence() + 1;
-        long affordable = context.logIsFull() ? Long.MAX_VALUE : context.writtenBytes() - writtenBefore;
+        long budgetBytes = context.logIsFull() ? Long.MAX_VALUE : context.writtenBytes() - writtenBefore;
         long limit = LIMIT_FACTOR * context.settings.maxUncommittedBytes();
         long copied = 0;
         if (context.diskIsBehind() || !context.registered) {
@@ -49,7 +49,7 @@ final class TailRewrite {
         }
         for (Replica replica : waitingSinceBefore(older)) {
             copied += replica.unappliedBytes();
-            if (copied > Math.min(limit, affordable)) {
+            if (copied > Math.min(limit, budgetBytes)) {
                 break;
             }
             replica.rewriteUnapplied();

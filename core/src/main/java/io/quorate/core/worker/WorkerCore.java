@@ -86,7 +86,7 @@ public final class WorkerCore {
                 roles.replica().table().ignoreStoreUntil(first);
             }
         }
-        recovery.dropped().forEach(directives::rememberDropped);
+        recovery.dropped().forEach(directives::restoreTombstone);
     }
 
     /** Supplies what the leaders need for Redis commands. */
@@ -187,7 +187,7 @@ public final class WorkerCore {
 
     /**
      * Handles a request whose only unit is a {@link BlockingCommand}. The {@link Effect.Respond} has the same request ID,
-     * and comes when the command has taken something, failed or timed out.
+     * and comes when the command has succeeded, failed or timed out.
      *
      * @param requestTimeoutNanos how long an attempt whose outcome is unknown is retried
      */
@@ -197,7 +197,7 @@ public final class WorkerCore {
     }
 
     /**
-     * Lets a blocking command time out now. An attempt in flight may still take something.
+     * Lets a blocking command time out now. An attempt in flight may still consume an element.
      *
      * @param isDisconnected whether the client is gone, so that the outcome of such an attempt is not awaited
      */
@@ -381,7 +381,7 @@ public final class WorkerCore {
 
     /**
      * Whether the next report must list all replicas, the only way to show that one was dropped. Directives and
-     * heartbeats travel separately, so only the worker knows which report followed the drop.
+     * heartbeats are sent separately, so only the worker knows which report followed the drop.
      */
     public boolean fullReportDue() {
         return context.fullReportDue;
@@ -422,8 +422,8 @@ public final class WorkerCore {
     }
 
     /** Whether client writes are rejected until more has been flushed or committed. */
-    public boolean memoryIsShort() {
-        return context.memoryIsShort();
+    public boolean memoryIsLow() {
+        return context.memoryIsLow();
     }
 
     /** Drops read caches, oldest first, until about {@code wantedBytes} are free or none is left. */

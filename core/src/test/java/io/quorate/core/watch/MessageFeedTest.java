@@ -105,7 +105,7 @@ class MessageFeedTest {
         nowMillis = 5_000;
         feed.retry();
         step();
-        reply(new FindEnd(1, 4_000 + FeedRequest.ANSWER_MILLIS), new End(7, 7));
+        reply(new FindEnd(1, 4_000 + FeedRequest.REPLY_TIMEOUT_MILLIS), new End(7, 7));
         assertThat(open).contains(poll(1, 7));
         assertThat(feed.hasFailures()).isFalse();
     }
@@ -120,7 +120,7 @@ class MessageFeedTest {
 
         reply(new FindEnd(1, 0), new End(11, 11));
 
-        assertThat(open).containsExactly(poll(0, 10), new FindEnd(1, FeedRequest.ANSWER_MILLIS));
+        assertThat(open).containsExactly(poll(0, 10), new FindEnd(1, FeedRequest.REPLY_TIMEOUT_MILLIS));
     }
 
     @Test

@@ -104,14 +104,14 @@ final class LogReplay {
         Changed changed = new Changed(new ScenarioKey(Space.KEYS, command.key()), index);
         Optional<Record> current = Objects.requireNonNull(before.get(changed), "the entry does not change the key")
                 .filter(record -> !record.expiredAt(entry.logTimeMillis()));
-        var verdict =
+        var result =
                 new Evaluation(applied.revision(), entry.logTimeMillis(), entry.clockOffset()).of(command, current);
         assertThat(applied.existed()).isEqualTo(current.isPresent());
-        if (verdict instanceof Evaluation.Verdict.Store store) {
+        if (result instanceof Evaluation.Result.Store store) {
             assertThat(entry.changes()).contains(new Change.Put(command.key(), store.record()));
             assertThat(applied.result()).isEqualTo(store.result());
         } else {
-            assertThat(verdict).isInstanceOf(Evaluation.Verdict.Remove.class);
+            assertThat(result).isInstanceOf(Evaluation.Result.Remove.class);
             assertThat(entry.changes()).contains(new Change.Delete(command.key()));
         }
     }
@@ -126,6 +126,6 @@ final class LogReplay {
                         .findFirst());
         assertThat(there.map(Record::revision).orElse(Revision.NONE)).isEqualTo(current);
         assertThat(new Evaluation(new Revision(9, 9), 0, ClockOffset.NONE).of(command, there))
-                .isInstanceOf(Evaluation.Verdict.Reject.class);
+                .isInstanceOf(Evaluation.Result.Reject.class);
     }
 }

@@ -58,7 +58,7 @@ class RunsTest {
         @Override
         public Reply run(List<Bytes> keys, List<Bytes> arguments, ScriptEngine.Host host) {
             scriptRuns.add(cluster.now().monotonicNanos());
-            host.call(command("SET a changed").words());
+            host.call(command("SET a changed").argv());
             host.budget().charge(Long.MAX_VALUE);
             return Reply.OK;
         }
@@ -322,7 +322,7 @@ class RunsTest {
 
     /** The cluster stores the response to a request ID that it did not issue under the empty name. */
     private void send(List<Unit> units) {
-        String first = units.getFirst().commands().getFirst().word(0);
+        String first = units.getFirst().commands().getFirst().keyword(0);
         Bytes endless = Bytes.utf8("endless");
         List<RunRequest.Script> scripts =
                 first.equals("EVALSHA") ? List.of(new RunRequest.Script(endless, Optional.of(endless))) : List.of();

@@ -31,7 +31,7 @@ class SilentFollowerTest {
 
     @Test
     void noAppendIsSentAfterTrimmedEntries() {
-        cluster.pass(2 * Replicator.MAX_LAG_SILENCE_NANOS);
+        cluster.pass(2 * Replicator.LAGGING_PEER_TIMEOUT_NANOS);
         for (int i = 0; i < Replicator.MAX_IN_FLIGHT + 100; i++) {
             put(i);
         }

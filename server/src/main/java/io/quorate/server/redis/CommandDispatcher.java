@@ -74,7 +74,7 @@ final class CommandDispatcher {
 
     void dispatch(List<Bytes> args, int bytes) {
         Arguments arguments = new Arguments(args);
-        String name = arguments.word(0);
+        String name = arguments.keyword(0);
         if (HTTP_PREFIXES.contains(name)) {
             ended = true;
             return;

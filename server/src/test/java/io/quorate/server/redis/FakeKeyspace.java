@@ -247,7 +247,7 @@ final class FakeKeyspace implements WorkerService {
     @Override
     public BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
         RunOutcome.Done done = done(request);
-        if (!BlockingCommand.isNothing(done.replies().getFirst())) {
+        if (!BlockingCommand.isNullReply(done.replies().getFirst())) {
             callback.accept(done);
         }
         AtomicBoolean isUnblocked = new AtomicBoolean();

@@ -103,7 +103,7 @@ public final class CommittedLog {
             }
             case Change.RenewSession renew -> {
                 StateKey stateKey = new StateKey(Space.IDEMPOTENCY, renew.id());
-                if (IdempotencyIds.isOfSession(renew.id())) {
+                if (IdempotencyIds.isSessionId(renew.id())) {
                     checkSessionWrite(index, stateKey, renew.record());
                 } else {
                     redisRecords.add(stateKey);

@@ -125,7 +125,7 @@ final class CollectionLog {
                 replay(publish.publication().message().toString(), true);
             case Change.Put put -> replay(RedisCall.text(put.record()), false);
             case Change.RenewSession renew
-            when IdempotencyIds.isOfSlot(renew.id()) -> {
+            when IdempotencyIds.isSlotId(renew.id()) -> {
                 long gateway = renew.id().asBuffer().getLong(1);
                 SlotRecord slot = RunCodecV1.decodeSlot(renew.record().value().bytes());
                 if (slot.replies().size() == 1) {

@@ -90,7 +90,7 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public boolean mayCloseBetween() {
+    public boolean maySplitWrite() {
         return is(InjectedBug.BATCH_HALF_APPLIED);
     }
 
@@ -140,8 +140,8 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public boolean isFinalReply(boolean answersRetry, boolean wasRetried) {
-        return is(InjectedBug.FIRST_ATTEMPT_ANSWERS) || STANDARD.isFinalReply(answersRetry, wasRetried);
+    public boolean isFinalReply(boolean isReplyToRetry, boolean wasRetried) {
+        return is(InjectedBug.FIRST_ATTEMPT_ANSWERS) || STANDARD.isFinalReply(isReplyToRetry, wasRetried);
     }
 
     @Override

@@ -60,7 +60,7 @@ public record RunProfile(
                 standard.driftPerMille(),
                 standard.stallNanos(),
                 standard.resendNanos(),
-                standard.commitNoticeNanos(),
+                standard.commitUpdateDelayNanos(),
                 RETAINED_BYTES,
                 TRANSFER_BYTES,
                 appendBytes,

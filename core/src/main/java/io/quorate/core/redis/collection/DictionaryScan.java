@@ -28,7 +28,7 @@ final class DictionaryScan {
     /** @param format converts the matching items of the dictionary */
     static LeaderCommand command(CollectionType type, Function<List<Item>, List<Reply>> format) {
         return (arguments, keyspace) -> {
-            long cursor = cursor(arguments.word(2));
+            long cursor = cursor(arguments.keyword(2));
             Dictionary dictionary =
                     keyspace.collectionOrEmpty(arguments.at(1), type).dictionary();
             Dictionary.Scanned found = dictionary.size() == 0
@@ -42,7 +42,7 @@ final class DictionaryScan {
     private static long cursor(String text) throws CommandException {
         try {
             return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
-        } catch (NumberFormatException notOne) {
+        } catch (NumberFormatException notANumber) {
             throw new CommandException("ERR invalid cursor");
         }
     }
@@ -52,7 +52,7 @@ final class DictionaryScan {
         Predicate<Item> filter = _ -> true;
         long count = DEFAULT_COUNT;
         for (int index = 3; index < arguments.count(); index += 2) {
-            switch (index + 1 < arguments.count() ? arguments.word(index) : "") {
+            switch (index + 1 < arguments.count() ? arguments.keyword(index) : "") {
                 case "MATCH" -> filter = matching(new Glob(arguments.at(index + 1)), budget);
                 case "COUNT" -> count = arguments.integer(index + 1);
                 default -> throw Errors.syntax();

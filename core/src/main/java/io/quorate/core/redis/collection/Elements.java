@@ -59,11 +59,11 @@ final class Elements {
 
     /** Returns whether an argument is the first of two keywords, and rejects any third. */
     static boolean isFirst(Arguments arguments, int index, String first, String second) throws CommandException {
-        String word = arguments.word(index);
-        if (!word.equals(first) && !word.equals(second)) {
+        String keyword = arguments.keyword(index);
+        if (!keyword.equals(first) && !keyword.equals(second)) {
             throw Errors.syntax();
         }
-        return word.equals(first);
+        return keyword.equals(first);
     }
 
     static Reply bulkOrNull(Optional<Bytes> element) {
@@ -136,7 +136,7 @@ final class Elements {
         if (result.length() == 0) {
             keyspace.save(key, result);
         } else {
-            // Deleting the key instead would announce it as new.
+            // Deleting the key instead would publish a "new" keyspace event.
             keyspace.put(key, Value.raw(Bytes.EMPTY, Value.OCTET_STREAM), Lifetime.FOREVER);
             keyspace.save(key, result, event);
         }

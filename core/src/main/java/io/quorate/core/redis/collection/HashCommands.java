@@ -47,7 +47,7 @@ public final class HashCommands {
                         3,
                         "Returns the value of a field.",
                         (arguments, keyspace) -> Elements.bulkOrNull(field(arguments, keyspace))),
-                HASH.reads("HMGET", -3, "Returns the values of fields.", HashCommands::getSeveral),
+                HASH.reads("HMGET", -3, "Returns the values of fields.", HashCommands::multiGet),
                 HASH.reads(
                         "HEXISTS",
                         3,
@@ -77,7 +77,7 @@ public final class HashCommands {
                         "HRANDFIELD",
                         -2,
                         "Returns random fields.",
-                        RandomPicks.command(CollectionType.HASH, Optional.of("WITHVALUES"), Reply.Bulk::new)),
+                        RandomSample.command(CollectionType.HASH, Optional.of("WITHVALUES"), Reply.Bulk::new)),
                 HASH.reads(
                         "HSCAN",
                         -3,
@@ -93,7 +93,7 @@ public final class HashCommands {
         return open(arguments, keyspace).dictionary().get(arguments.at(2));
     }
 
-    private static Reply getSeveral(Arguments arguments, Keyspace keyspace) throws CommandException {
+    private static Reply multiGet(Arguments arguments, Keyspace keyspace) throws CommandException {
         return new Reply.Array(
                 Elements.lookUp(open(arguments, keyspace), arguments.from(2), keyspace, Elements::bulkOrNull));
     }

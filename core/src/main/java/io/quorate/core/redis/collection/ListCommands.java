@@ -31,7 +31,7 @@ public final class ListCommands {
                 LIST.writes("RPUSHX", -3, "Appends elements to a list that exists.", push(false, false)),
                 LIST.writes("LPOP", -2, "Removes and returns the first elements.", pop(true)),
                 LIST.writes("RPOP", -2, "Removes and returns the last elements.", pop(false)),
-                LIST.writes("LMPOP", -4, "Pops from the first list that exists.", popSeveral(false))
+                LIST.writes("LMPOP", -4, "Pops from the first list that exists.", multiPop(false))
                         .withKeys(0, 0, 0)
                         .withCountedKeys(1),
                 LIST.writes("LMOVE", 5, "Moves an element to another list.", move(true, false))
@@ -40,7 +40,7 @@ public final class ListCommands {
                         .withKeys(1, 2, 1),
                 blocking("BLPOP", -3, "LPOP", popAny(true)).withKeys(1, -2, 1),
                 blocking("BRPOP", -3, "RPOP", popAny(false)).withKeys(1, -2, 1),
-                blocking("BLMPOP", -5, "LMPOP", popSeveral(true))
+                blocking("BLMPOP", -5, "LMPOP", multiPop(true))
                         .withKeys(0, 0, 0)
                         .withCountedKeys(2),
                 blocking("BLMOVE", 6, "LMOVE", move(true, true)).withKeys(1, 2, 1),
@@ -122,13 +122,13 @@ public final class ListCommands {
 
     private static LeaderCommand popAny(boolean isLeft) {
         return (arguments, keyspace) -> {
-            Timeout.millis(arguments.words().getLast(), keyspace.nowMillis());
-            MultiPop pop = new MultiPop(arguments.words().subList(1, arguments.count() - 1), isLeft, 1);
+            Timeout.millis(arguments.argv().getLast(), keyspace.nowMillis());
+            MultiPop pop = new MultiPop(arguments.argv().subList(1, arguments.count() - 1), isLeft, 1);
             return popFirst(pop, List::getFirst, keyspace);
         };
     }
 
-    private static LeaderCommand popSeveral(boolean hasTimeout) {
+    private static LeaderCommand multiPop(boolean hasTimeout) {
         return (arguments, keyspace) -> {
             MultiPop pop = MultiPop.of(arguments, hasTimeout ? 2 : 1, "LEFT", "RIGHT");
             if (hasTimeout) {
@@ -154,7 +154,7 @@ public final class ListCommands {
             boolean isFromLeft = hasSides && Elements.isFirst(arguments, 3, "LEFT", "RIGHT");
             boolean isToLeft = !hasSides || Elements.isFirst(arguments, 4, "LEFT", "RIGHT");
             if (hasTimeout) {
-                Timeout.millis(arguments.words().getLast(), keyspace.nowMillis());
+                Timeout.millis(arguments.argv().getLast(), keyspace.nowMillis());
             }
             StoredCollection source = open(arguments.at(1), keyspace);
             if (source.length() == 0) {

@@ -61,7 +61,7 @@ final class ListSearches {
         long count = -1;
         long maxLength = 0;
         for (int index = 3; index < arguments.count(); index += 2) {
-            switch (index + 1 < arguments.count() ? arguments.word(index) : "") {
+            switch (index + 1 < arguments.count() ? arguments.keyword(index) : "") {
                 case "RANK" -> rank = Elements.signed(arguments, index + 1);
                 case "COUNT" -> count = Elements.atLeast(0, arguments.at(index + 1), "COUNT can't be negative");
                 case "MAXLEN" -> maxLength = Elements.atLeast(0, arguments.at(index + 1), "MAXLEN can't be negative");

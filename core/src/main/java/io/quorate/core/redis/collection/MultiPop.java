@@ -26,11 +26,11 @@ record MultiPop(List<Bytes> keys, boolean isStart, long count) {
         int side = index + 1 + (int) keys;
         boolean isStart = Elements.isFirst(arguments, side, start, end);
         boolean hasCount =
-                side + 2 < arguments.count() && arguments.word(side + 1).equals("COUNT");
+                side + 2 < arguments.count() && arguments.keyword(side + 1).equals("COUNT");
         long count = hasCount ? Elements.atLeast(1, arguments.at(side + 2), "count should be greater than 0") : 1;
         if (arguments.count() != side + (hasCount ? 3 : 1)) {
             throw Errors.syntax();
         }
-        return new MultiPop(arguments.words().subList(index + 1, side), isStart, count);
+        return new MultiPop(arguments.argv().subList(index + 1, side), isStart, count);
     }
 }

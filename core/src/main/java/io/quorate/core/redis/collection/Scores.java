@@ -28,12 +28,12 @@ public final class Scores {
 
     /** Parses a score or weight. It must neither overflow nor underflow. */
     public static double parse(Bytes given, String error) throws CommandException {
-        return parse(Arguments.word(given), true).orElseThrow(() -> new CommandException(error));
+        return parse(Arguments.keyword(given), true).orElseThrow(() -> new CommandException(error));
     }
 
     /** Parses an end of a range, which may also be empty, be preceded by spaces, or be too large for a double. */
     static double parseBound(Bytes given) throws CommandException {
-        String text = Arguments.word(given);
+        String text = Arguments.keyword(given);
         int end = text.indexOf('\0');
         text = end < 0 ? text : text.substring(0, end);
         return text.isEmpty()

@@ -58,7 +58,7 @@ public final class SetCommands {
                         "SRANDMEMBER",
                         -2,
                         "Returns random members.",
-                        RandomPicks.command(CollectionType.SET, Optional.empty(), Reply.Bulk::new)),
+                        RandomSample.command(CollectionType.SET, Optional.empty(), Reply.Bulk::new)),
                 SET.reads(
                         "SSCAN",
                         -3,
@@ -130,7 +130,7 @@ public final class SetCommands {
         boolean hasCount = arguments.count() == 3;
         long count = hasCount ? Elements.count(arguments.at(2)) : 1;
         StoredCollection set = open(arguments.at(1), keyspace);
-        List<Item> popped = RandomPicks.pick(set, count, keyspace);
+        List<Item> popped = RandomSample.pick(set, count, keyspace);
         if (!popped.isEmpty()) {
             PageUnavailable.forEach(popped, item -> set.dictionary().remove(item.key()));
             keyspace.save(arguments.at(1), set, "spop");
@@ -186,12 +186,12 @@ public final class SetCommands {
         int end = 2 + (int) keys;
         long limit = 0;
         for (int index = end; index < arguments.count(); index += 2) {
-            if (index + 1 == arguments.count() || !arguments.word(index).equals("LIMIT")) {
+            if (index + 1 == arguments.count() || !arguments.keyword(index).equals("LIMIT")) {
                 throw Errors.syntax();
             }
             limit = Elements.atLeast(0, arguments.at(index + 1), "LIMIT can't be negative");
         }
-        List<Dictionary> sets = open(arguments.words().subList(2, end), keyspace);
+        List<Dictionary> sets = open(arguments.argv().subList(2, end), keyspace);
         return new Reply.Int(SetOperations.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit)
                 .size());
     }

@@ -6,7 +6,7 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.collection.ScoredSet.Entry;
+import io.quorate.core.redis.collection.StoredSortedSet.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +18,13 @@ final class SortedSetAddition {
 
     private static final List<String> OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
 
-    private final ScoredSet set;
+    private final StoredSortedSet set;
     private final Set<String> options;
     private long added;
     private long updated;
     private Optional<Double> result = Optional.empty();
 
-    private SortedSetAddition(ScoredSet set, Set<String> options) {
+    private SortedSetAddition(StoredSortedSet set, Set<String> options) {
         this.set = set;
         this.options = options;
     }
@@ -32,15 +32,15 @@ final class SortedSetAddition {
     static Reply run(Arguments arguments, Keyspace keyspace, String... implied) throws CommandException {
         Set<String> options = new TreeSet<>(List.of(implied));
         int first = 2;
-        while (first < arguments.count() && OPTIONS.contains(arguments.word(first))) {
-            options.add(arguments.word(first++));
+        while (first < arguments.count() && OPTIONS.contains(arguments.keyword(first))) {
+            options.add(arguments.keyword(first++));
         }
         check(options, arguments.count() - first);
         List<Entry> entries = new ArrayList<>();
         for (int index = first; index < arguments.count(); index += 2) {
             entries.add(new Entry(arguments.at(index + 1), Scores.parse(arguments.at(index), Errors.NOT_A_FLOAT)));
         }
-        SortedSetAddition call = new SortedSetAddition(ScoredSet.open(keyspace, arguments.at(1)), options);
+        SortedSetAddition call = new SortedSetAddition(StoredSortedSet.open(keyspace, arguments.at(1)), options);
         Elements.checkLengths(arguments.from(first), keyspace);
         PageUnavailable.forEach(entries, call::add);
         if (call.result.isPresent() && call.result.get().isNaN()) {
@@ -54,8 +54,8 @@ final class SortedSetAddition {
                 : new Reply.Int(call.added + (options.contains("CH") ? call.updated : 0));
     }
 
-    private static void check(Set<String> options, int words) throws CommandException {
-        if (words == 0 || words % 2 != 0) {
+    private static void check(Set<String> options, int argumentCount) throws CommandException {
+        if (argumentCount == 0 || argumentCount % 2 != 0) {
             throw Errors.syntax();
         }
         if (options.contains("NX") && options.contains("XX")) {
@@ -65,7 +65,7 @@ final class SortedSetAddition {
                 > 1) {
             throw new CommandException("ERR GT, LT, and/or NX options at the same time are not compatible");
         }
-        if (options.contains("INCR") && words > 2) {
+        if (options.contains("INCR") && argumentCount > 2) {
             throw new CommandException("ERR INCR option supports a single increment-element pair");
         }
     }

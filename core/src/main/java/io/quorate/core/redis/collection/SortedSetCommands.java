@@ -12,7 +12,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.collection.ScoredSet.Entry;
+import io.quorate.core.redis.collection.StoredSortedSet.Entry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -55,10 +55,10 @@ public final class SortedSetCommands {
                         "ZRANDMEMBER",
                         -2,
                         "Returns random members.",
-                        RandomPicks.command(
+                        RandomSample.command(
                                 CollectionType.ZSET,
                                 Optional.of("WITHSCORES"),
-                                value -> Scores.reply(ScoredSet.decode(value)))),
+                                value -> Scores.reply(StoredSortedSet.decode(value)))),
                 ZSET.reads(
                         "ZSCAN",
                         -3,
@@ -74,7 +74,7 @@ public final class SortedSetCommands {
                                 "ZMPOP",
                                 -4,
                                 "Pops from the first sorted set that exists.",
-                                (arguments, keyspace) -> popSeveral(MultiPop.of(arguments, 1, "MIN", "MAX"), keyspace))
+                                (arguments, keyspace) -> multiPop(MultiPop.of(arguments, 1, "MIN", "MAX"), keyspace))
                         .withKeys(0, 0, 0)
                         .withCountedKeys(1),
                 ZSET.writes("BZPOPMIN", -3, "Waits for a member, and pops the lowest.", blockingPop(true))
@@ -86,7 +86,7 @@ public final class SortedSetCommands {
                 ZSET.writes("BZMPOP", -5, "Waits for a sorted set, and pops from it.", (arguments, keyspace) -> {
                             MultiPop pop = MultiPop.of(arguments, 2, "MIN", "MAX");
                             Timeout.millis(arguments.at(1), keyspace.nowMillis());
-                            return popSeveral(pop, keyspace);
+                            return multiPop(pop, keyspace);
                         })
                         .withKeys(0, 0, 0)
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING)
@@ -94,7 +94,7 @@ public final class SortedSetCommands {
     }
 
     private static Reply remove(Arguments arguments, Keyspace keyspace) throws CommandException {
-        ScoredSet set = ScoredSet.open(keyspace, arguments.at(1));
+        StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
         long removed = Elements.countIf(arguments.from(2), set::remove);
         if (removed > 0) {
             keyspace.save(arguments.at(1), set.stored(), "zrem");
@@ -103,7 +103,7 @@ public final class SortedSetCommands {
     }
 
     private static List<Reply> scores(Arguments arguments, Keyspace keyspace) throws CommandException {
-        ScoredSet set = ScoredSet.open(keyspace, arguments.at(1));
+        StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
         return Elements.map(
                 arguments.from(2),
                 member -> set.score(member).map(Scores::reply).orElse(Reply.NULL));
@@ -115,10 +115,10 @@ public final class SortedSetCommands {
             if (arguments.count() > 4) {
                 throw Errors.arity(arguments.name());
             }
-            if (withScore && !arguments.word(3).equals("WITHSCORE")) {
+            if (withScore && !arguments.keyword(3).equals("WITHSCORE")) {
                 throw Errors.syntax();
             }
-            ScoredSet set = ScoredSet.open(keyspace, arguments.at(1));
+            StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
             Optional<Double> score = set.score(arguments.at(2));
             if (score.isEmpty()) {
                 return withScore ? new Reply.NullArray() : Reply.NULL;
@@ -132,7 +132,7 @@ public final class SortedSetCommands {
     private static List<Reply> scanned(List<Item> items) {
         return items.stream()
                 .flatMap(item -> Stream.of(
-                        new Reply.Bulk(item.key()), Reply.bulk(Scores.format(ScoredSet.decode(item.value())))))
+                        new Reply.Bulk(item.key()), Reply.bulk(Scores.format(StoredSortedSet.decode(item.value())))))
                 .toList();
     }
 
@@ -152,9 +152,9 @@ public final class SortedSetCommands {
 
     private static LeaderCommand blockingPop(boolean isLowest) {
         return (arguments, keyspace) -> {
-            Timeout.millis(arguments.words().getLast(), keyspace.nowMillis());
+            Timeout.millis(arguments.argv().getLast(), keyspace.nowMillis());
             return popFirst(
-                    new MultiPop(arguments.words().subList(1, arguments.count() - 1), isLowest, 1),
+                    new MultiPop(arguments.argv().subList(1, arguments.count() - 1), isLowest, 1),
                     keyspace,
                     (key, popped) -> List.of(
                             key,
@@ -163,7 +163,7 @@ public final class SortedSetCommands {
         };
     }
 
-    private static Reply popSeveral(MultiPop pop, Keyspace keyspace) throws CommandException {
+    private static Reply multiPop(MultiPop pop, Keyspace keyspace) throws CommandException {
         return popFirst(
                 pop, keyspace, (key, popped) -> List.of(key, new Reply.Array(Reply.nested(Entry.pairs(popped)))));
     }
@@ -180,7 +180,7 @@ public final class SortedSetCommands {
     }
 
     private static List<Entry> pop(Keyspace keyspace, Bytes key, boolean isLowest, long count) throws CommandException {
-        ScoredSet set = ScoredSet.open(keyspace, key);
+        StoredSortedSet set = StoredSortedSet.open(keyspace, key);
         IndexRange range = IndexRange.atEnd(isLowest, count, set.size());
         List<Entry> popped = set.range(range.from(), range.to());
         if (!popped.isEmpty()) {

@@ -14,7 +14,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.collection.ScoredSet.Entry;
+import io.quorate.core.redis.collection.StoredSortedSet.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -51,7 +51,7 @@ final class SortedSetOperations {
         }
 
         double score(Bytes value) {
-            return collection.type() == CollectionType.SET ? weight : weight * ScoredSet.decode(value);
+            return collection.type() == CollectionType.SET ? weight : weight * StoredSortedSet.decode(value);
         }
     }
 
@@ -113,8 +113,8 @@ final class SortedSetOperations {
         }
         List<Entry> result = operation == Operation.UNION ? union() : filter();
         return switch (output) {
-            case MEMBERS -> ScoredSet.reply(result.stream().sorted().toList(), withScores);
-            case STORE -> ScoredSet.store(keyspace, arguments.at(1), result, arguments.name());
+            case MEMBERS -> StoredSortedSet.reply(result.stream().sorted().toList(), withScores);
+            case STORE -> StoredSortedSet.store(keyspace, arguments.at(1), result, arguments.name());
             case COUNT -> new Reply.Int(limit == 0 ? result.size() : Math.min(limit, result.size()));
         };
     }
@@ -123,7 +123,7 @@ final class SortedSetOperations {
         boolean combinesScores = operation != Operation.DIFF && output != Output.COUNT;
         int index = first;
         while (index < arguments.count()) {
-            String option = arguments.word(index++);
+            String option = arguments.keyword(index++);
             int remaining = arguments.count() - index;
             if (option.equals("WEIGHTS") && combinesScores && remaining >= inputs.size()) {
                 for (int input = 0; input < inputs.size(); input++) {
@@ -131,7 +131,7 @@ final class SortedSetOperations {
                     inputs.set(input, new Input(inputs.get(input).collection(), weight));
                 }
             } else if (option.equals("AGGREGATE") && combinesScores && remaining > 0) {
-                aggregate = switch (arguments.word(index++)) {
+                aggregate = switch (arguments.keyword(index++)) {
                     case "SUM" -> SortedSetOperations::sum;
                     case "MIN" -> (total, score) -> score < total ? score : total;
                     case "MAX" -> (total, score) -> score > total ? score : total;

@@ -10,7 +10,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.collection.ScoredSet.Entry;
+import io.quorate.core.redis.collection.StoredSortedSet.Entry;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -55,28 +55,28 @@ final class SortedSetRanges {
         return (arguments, keyspace) -> {
             Query query = query(arguments, 1, by, isReversed);
             List<Entry> entries = select(query, arguments, 1, keyspace);
-            return ScoredSet.reply(query.isReversed() ? entries.reversed() : entries, query.withScores());
+            return StoredSortedSet.reply(query.isReversed() ? entries.reversed() : entries, query.withScores());
         };
     }
 
     private static Reply store(Arguments arguments, Keyspace keyspace) throws CommandException {
         List<Entry> entries = select(query(arguments, 2, By.OPTION, false), arguments, 2, keyspace);
-        return ScoredSet.store(keyspace, arguments.at(1), entries, "zrangestore");
+        return StoredSortedSet.store(keyspace, arguments.at(1), entries, "zrangestore");
     }
 
     private static LeaderCommand count(By by) {
         return (arguments, keyspace) -> {
-            Function<ScoredSet, IndexRange> ranks = ranks(by, arguments, 2, 3);
+            Function<StoredSortedSet, IndexRange> ranks = ranks(by, arguments, 2, 3);
             return new Reply.Int(
-                    ranks.apply(ScoredSet.open(keyspace, arguments.at(1))).size());
+                    ranks.apply(StoredSortedSet.open(keyspace, arguments.at(1))).size());
         };
     }
 
     private static LeaderCommand remove(By by) {
         String event = "zremrangeby" + by.name().toLowerCase(Locale.ROOT);
         return (arguments, keyspace) -> {
-            Function<ScoredSet, IndexRange> ranks = ranks(by, arguments, 2, 3);
-            ScoredSet set = ScoredSet.open(keyspace, arguments.at(1));
+            Function<StoredSortedSet, IndexRange> ranks = ranks(by, arguments, 2, 3);
+            StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
             IndexRange range = ranks.apply(set);
             if (range.size() > 0) {
                 List<Entry> entries = range.size() == set.size() ? List.of() : set.range(range.from(), range.to());
@@ -96,7 +96,7 @@ final class SortedSetRanges {
         long limit = -1;
         int index = source + 3;
         while (index < arguments.count()) {
-            String option = arguments.word(index++);
+            String option = arguments.keyword(index++);
             if (option.equals("WITHSCORES") && source == 1) {
                 withScores = true;
             } else if (option.equals("LIMIT") && index + 1 < arguments.count()) {
@@ -124,10 +124,10 @@ final class SortedSetRanges {
     /** Returns the entries in ascending order. */
     private static List<Entry> select(Query query, Arguments arguments, int source, Keyspace keyspace)
             throws CommandException {
-        Function<ScoredSet, IndexRange> ranks = query.isReversed() && query.by() != By.RANK
+        Function<StoredSortedSet, IndexRange> ranks = query.isReversed() && query.by() != By.RANK
                 ? ranks(query.by(), arguments, source + 2, source + 1)
                 : ranks(query.by(), arguments, source + 1, source + 2);
-        ScoredSet set = ScoredSet.open(keyspace, arguments.at(source));
+        StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(source));
         IndexRange range = ranks.apply(set);
         if (query.offset() < 0 || query.offset() >= range.size()) {
             return List.of();
@@ -141,16 +141,16 @@ final class SortedSetRanges {
     }
 
     /** Parses the ends of a range, which Redis does before it looks at the key. */
-    private static Function<ScoredSet, IndexRange> ranks(By by, Arguments arguments, int min, int max)
+    private static Function<StoredSortedSet, IndexRange> ranks(By by, Arguments arguments, int min, int max)
             throws CommandException {
         if (by == By.RANK) {
             long first = arguments.integer(min);
             long last = arguments.integer(max);
             return set -> IndexRange.of(first, last, set.size());
         }
-        ToLongFunction<ScoredSet> start =
+        ToLongFunction<StoredSortedSet> start =
                 by == By.SCORE ? scoreRank(arguments.at(min), false) : lexRank(arguments.at(min), false);
-        ToLongFunction<ScoredSet> end =
+        ToLongFunction<StoredSortedSet> end =
                 by == By.SCORE ? scoreRank(arguments.at(max), true) : lexRank(arguments.at(max), true);
         return set -> {
             long from = start.applyAsLong(set);
@@ -158,22 +158,22 @@ final class SortedSetRanges {
         };
     }
 
-    private static ToLongFunction<ScoredSet> scoreRank(Bytes bound, boolean isMax) throws CommandException {
+    private static ToLongFunction<StoredSortedSet> scoreRank(Bytes bound, boolean isMax) throws CommandException {
         boolean isExclusive = !bound.isEmpty() && bound.at(0) == '(';
         double score = Scores.parseBound(isExclusive ? bound.slice(1, bound.length()) : bound);
         if (isExclusive == isMax) {
             return set -> set.rank(new Entry(Bytes.EMPTY, score));
         }
         return score == Double.POSITIVE_INFINITY
-                ? ScoredSet::size
+                ? StoredSortedSet::size
                 : set -> set.rank(new Entry(Bytes.EMPTY, Math.nextUp(score)));
     }
 
     /** As in Redis, the result is meaningful only if all members have the same score. */
-    private static ToLongFunction<ScoredSet> lexRank(Bytes bound, boolean isMax) throws CommandException {
+    private static ToLongFunction<StoredSortedSet> lexRank(Bytes bound, boolean isMax) throws CommandException {
         byte kind = bound.isEmpty() ? 0 : bound.at(0);
         if ((kind == '-' || kind == '+') && bound.length() == 1) {
-            return kind == '-' ? _ -> 0 : ScoredSet::size;
+            return kind == '-' ? _ -> 0 : StoredSortedSet::size;
         }
         if (kind != '(' && kind != '[') {
             throw new CommandException("ERR min or max not valid string range item");

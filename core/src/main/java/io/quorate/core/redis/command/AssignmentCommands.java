@@ -45,14 +45,15 @@ final class AssignmentCommands {
         int expiryIndex = 0;
         boolean get = false;
         for (int index = 3; index < arguments.count(); index++) {
-            String word = arguments.word(index);
-            boolean hasTime = ExpiryOption.Form.named(word).isPresent() && index + 1 < arguments.count();
-            if (word.equals("GET")) {
+            String keyword = arguments.keyword(index);
+            boolean hasTime = ExpiryOption.Form.named(keyword).isPresent() && index + 1 < arguments.count();
+            if (keyword.equals("GET")) {
                 get = true;
-            } else if ((word.equals("NX") || word.equals("XX")) && (condition.isEmpty() || condition.equals(word))) {
-                condition = word;
-            } else if ((hasTime || word.equals("KEEPTTL")) && (expiry.isEmpty() || expiry.equals(word))) {
-                expiry = word;
+            } else if ((keyword.equals("NX") || keyword.equals("XX"))
+                    && (condition.isEmpty() || condition.equals(keyword))) {
+                condition = keyword;
+            } else if ((hasTime || keyword.equals("KEEPTTL")) && (expiry.isEmpty() || expiry.equals(keyword))) {
+                expiry = keyword;
                 index += hasTime ? 1 : 0;
                 expiryIndex = index;
             } else {
@@ -76,9 +77,9 @@ final class AssignmentCommands {
 
     private static void put(Keyspace keyspace, Bytes key, Value value, Lifetime lifetime) {
         keyspace.put(key, value, lifetime);
-        keyspace.announce(KeyspaceEvents.STRING, "set", key);
+        keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "set", key);
         if (lifetime instanceof Lifetime.For || lifetime instanceof Lifetime.Until) {
-            keyspace.announce(KeyspaceEvents.GENERIC, "expire", key);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "expire", key);
         }
     }
 

@@ -106,7 +106,7 @@ final class BitField {
             Values.update(keyspace, key, Bytes.wrap(bits));
         }
         if (isChanged) {
-            keyspace.announce(KeyspaceEvents.STRING, "setbit", key);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "setbit", key);
         }
         return new Reply.Array(replies);
     }
@@ -129,33 +129,33 @@ final class BitField {
         Overflow overflow = Overflow.WRAP;
         int index = 2;
         while (index < arguments.count()) {
-            String word = arguments.word(index);
-            int words = switch (word) {
+            String keyword = arguments.keyword(index);
+            int argumentCount = switch (keyword) {
                 case "OVERFLOW" -> 2;
                 case "GET" -> 3;
                 case "SET", "INCRBY" -> 4;
                 default -> throw Errors.syntax();
             };
-            if (index + words > arguments.count()) {
+            if (index + argumentCount > arguments.count()) {
                 throw Errors.syntax();
             }
-            if (word.equals("OVERFLOW")) {
-                overflow = overflow(arguments.word(index + 1));
+            if (keyword.equals("OVERFLOW")) {
+                overflow = overflow(arguments.keyword(index + 1));
             } else {
-                Kind kind = Kind.valueOf(word);
+                Kind kind = Kind.valueOf(keyword);
                 Type type = type(arguments.at(index + 1));
                 long offset = offset(arguments.at(index + 2), type);
                 long operand = kind == Kind.GET ? 0 : arguments.integer(index + 3);
                 operations.add(new Operation(kind, type, offset, operand, overflow));
             }
-            index += words;
+            index += argumentCount;
         }
         return operations;
     }
 
-    private static Overflow overflow(String word) throws CommandException {
-        return switch (word) {
-            case "WRAP", "SAT", "FAIL" -> Overflow.valueOf(word);
+    private static Overflow overflow(String keyword) throws CommandException {
+        return switch (keyword) {
+            case "WRAP", "SAT", "FAIL" -> Overflow.valueOf(keyword);
             default -> throw new CommandException("ERR Invalid OVERFLOW type specified");
         };
     }

@@ -122,7 +122,7 @@ final class BitmapCommands {
 
     /** Returns how many bits an index counts. */
     private static int unit(Arguments arguments, int index) throws CommandException {
-        return switch (index < arguments.count() ? arguments.word(index) : "BYTE") {
+        return switch (index < arguments.count() ? arguments.keyword(index) : "BYTE") {
             case "BYTE" -> Byte.SIZE;
             case "BIT" -> 1;
             default -> throw Errors.syntax();
@@ -139,7 +139,7 @@ final class BitmapCommands {
 
     /** Shorter values count as padded with clear bits. */
     private static Reply combine(Arguments arguments, Keyspace keyspace) throws CommandException {
-        String name = arguments.word(1);
+        String name = arguments.keyword(1);
         LongBinaryOperator operator = switch (name) {
             case "AND" -> (left, right) -> left & right;
             case "OR" -> (left, right) -> left | right;
@@ -170,7 +170,7 @@ final class BitmapCommands {
             result.asLongBuffer().put(words);
             keyspace.put(
                     arguments.at(2), Values.parse(Bytes.copyOf(result.array(), 0, length), keyspace), Lifetime.FOREVER);
-            keyspace.announce(KeyspaceEvents.STRING, "set", arguments.at(2));
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "set", arguments.at(2));
         }
         return new Reply.Int(length);
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * What a command waits for if it is called outside a transaction or script. The command's own function never waits: it
- * validates the arguments, and returns null if there is nothing to take.
+ * validates the arguments, and returns null if no element is available.
  *
  * @param keys the keys that it reads or pops from
  * @param type the type that one of them must have
@@ -65,12 +65,12 @@ public record BlockingCommand(
                 .findFirst();
     }
 
-    /** Whether a blocking command's reply says that there was nothing to take. */
-    public static boolean isNothing(Reply reply) {
+    /** Whether a blocking command's reply is null, which means that no element was available. */
+    public static boolean isNullReply(Reply reply) {
         return reply instanceof Reply.Null || reply instanceof Reply.NullArray;
     }
 
-    /** Whether what it takes is gone for other clients. */
+    /** Whether it consumes the elements, so that other clients do not receive them. */
     public boolean consumes() {
         return type != CollectionType.STREAM || group.isPresent();
     }
@@ -85,9 +85,9 @@ public record BlockingCommand(
             return arguments;
         }
         try {
-            List<Bytes> words = new ArrayList<>(arguments.words().subList(0, arguments.count() - keys.size()));
-            words.addAll(ReadRequest.parse(arguments).resolvedIds(keyspace));
-            return new Arguments(words);
+            List<Bytes> argv = new ArrayList<>(arguments.argv().subList(0, arguments.count() - keys.size()));
+            argv.addAll(ReadRequest.parse(arguments).resolvedIds(keyspace));
+            return new Arguments(argv);
         } catch (CommandException wrongType) {
             // The command was stopped by a missing page before it saw that key, and will run again.
             return arguments;

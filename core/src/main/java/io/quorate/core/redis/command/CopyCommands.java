@@ -41,8 +41,8 @@ final class CopyCommands {
         if (!source.equals(destination)) {
             replace(keyspace, source, destination, true);
             keyspace.delete(source);
-            keyspace.announce(KeyspaceEvents.GENERIC, "rename_from", source);
-            keyspace.announce(KeyspaceEvents.GENERIC, "rename_to", destination);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "rename_from", source);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "rename_to", destination);
         }
         return Reply.OK;
     }
@@ -59,9 +59,9 @@ final class CopyCommands {
         boolean replaces = false;
         long database = keyspace.context().database();
         for (int index = 3; index < arguments.count(); index++) {
-            if (arguments.word(index).equals("REPLACE")) {
+            if (arguments.keyword(index).equals("REPLACE")) {
                 replaces = true;
-            } else if (arguments.word(index).equals("DB") && index + 1 < arguments.count()) {
+            } else if (arguments.keyword(index).equals("DB") && index + 1 < arguments.count()) {
                 database = arguments.integer(++index);
                 if (database < 0 || database >= Databases.COUNT) {
                     throw new CommandException(Errors.NO_SUCH_DATABASE);
@@ -82,11 +82,11 @@ final class CopyCommands {
             return Reply.ZERO;
         }
         replace(keyspace, source, destination, false);
-        keyspace.announce(KeyspaceEvents.GENERIC, "copy_to", destination);
+        keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "copy_to", destination);
         return Reply.ONE;
     }
 
-    /** The destination is deleted first, because Redis announces it as a new key even if it existed. */
+    /** The destination is deleted first, because Redis publishes a {@code new} event even if it existed. */
     private static void replace(Keyspace keyspace, Bytes source, Bytes destination, boolean isMoved) {
         Value value = keyspace.valueFor(source, destination, isMoved);
         long expires = keyspace.expiresMillis(source);

@@ -75,7 +75,7 @@ final class ExpiryCommands {
         boolean gt = false;
         boolean lt = false;
         for (int index = 3; index < arguments.count(); index++) {
-            switch (arguments.word(index)) {
+            switch (arguments.keyword(index)) {
                 case "NX" -> nx = true;
                 case "XX" -> xx = true;
                 case "GT" -> gt = true;
@@ -96,7 +96,7 @@ final class ExpiryCommands {
     /** Sets the expiry of an existing key, or deletes the key if that time has passed. */
     static void expire(Keyspace keyspace, Bytes key, Lifetime lifetime) {
         keyspace.put(key, keyspace.stored(key).orElseThrow(), lifetime);
-        keyspace.announce(KeyspaceEvents.GENERIC, keyspace.exists(key) ? "expire" : "del", key);
+        keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, keyspace.exists(key) ? "expire" : "del", key);
     }
 
     private static CommandSpec<LeaderCommand> ttl(String name, long unitMillis, boolean isAbsolute, String summary) {
@@ -127,7 +127,7 @@ final class ExpiryCommands {
         boolean expires = keyspace.exists(key) && keyspace.expiresMillis(key) != Record.NEVER;
         if (expires) {
             keyspace.put(key, keyspace.stored(key).orElseThrow(), Lifetime.FOREVER);
-            keyspace.announce(KeyspaceEvents.GENERIC, "persist", key);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "persist", key);
         }
         return expires;
     }

@@ -29,8 +29,8 @@ final class ExpiryOption {
             this.isAbsolute = isAbsolute;
         }
 
-        static Optional<Form> named(String word) {
-            return switch (word) {
+        static Optional<Form> named(String keyword) {
+            return switch (keyword) {
                 case "EX" -> Optional.of(EX);
                 case "PX" -> Optional.of(PX);
                 case "EXAT" -> Optional.of(EXAT);

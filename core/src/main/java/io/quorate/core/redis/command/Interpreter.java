@@ -133,13 +133,13 @@ public final class Interpreter {
             }
             int firstArgument = 3 + ScriptCalls.keyCount(command);
             return program.run(
-                    command.words().subList(3, firstArgument),
+                    command.argv().subList(3, firstArgument),
                     command.from(firstArgument),
                     new ScriptHost(spec.mayWrite()));
         } catch (CommandException rejected) {
             return rejected.reply();
         } catch (PageUnavailable unavailable) {
-            // The result is discarded. A script goes on, so that its other misses are found in the same round.
+            // The result is discarded. A script continues, so that its other misses are found in the same round.
             return Reply.NULL;
         }
     }
@@ -154,8 +154,8 @@ public final class Interpreter {
         }
 
         @Override
-        public Reply call(List<Bytes> words) {
-            Arguments command = new Arguments(words);
+        public Reply call(List<Bytes> argv) {
+            Arguments command = new Arguments(argv);
             long touchedBefore = keyspace.touchedBytes();
             Reply reply = LeaderCommands.find(command)
                     .map(spec -> rejection(spec, command)
@@ -164,7 +164,7 @@ public final class Interpreter {
                     .orElseGet(() -> Errors.failure("ERR Unknown Redis command called from script"));
             long bytes =
                     keyspace.touchedBytes() - touchedBefore + Unit.of(command).bytes();
-            budget().charge((long) CALL_WORK * Math.ceilDiv(words.size(), 3) + bytes / BYTES_PER_WORK);
+            budget().charge((long) CALL_WORK * Math.ceilDiv(argv.size(), 3) + bytes / BYTES_PER_WORK);
             return reply;
         }
 
@@ -183,8 +183,8 @@ public final class Interpreter {
         }
 
         @Override
-        public Optional<Boolean> isAllowed(List<Bytes> words) {
-            Arguments command = new Arguments(words);
+        public Optional<Boolean> isAllowed(List<Bytes> argv) {
+            Arguments command = new Arguments(argv);
             return LeaderCommands.find(command)
                     .filter(spec -> spec.acceptsArity(command.count()))
                     .map(spec -> spec.isAllowed(command, database, scope.permissions()));

@@ -62,11 +62,11 @@ final class KeyCommands {
         return new Reply.Int(deleted);
     }
 
-    /** Deletes a key and announces it; returns whether it existed. */
+    /** Deletes a key and publishes the keyspace event; returns whether it existed. */
     static boolean delete(Keyspace keyspace, Bytes key) {
         boolean existed = keyspace.delete(key);
         if (existed) {
-            keyspace.announce(KeyspaceEvents.GENERIC, "del", key);
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "del", key);
         }
         return existed;
     }

@@ -49,7 +49,7 @@ public final class LeaderCommands {
     private LeaderCommands() {}
 
     public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
-        return Optional.ofNullable(BY_NAME.get(command.word(0)));
+        return Optional.ofNullable(BY_NAME.get(command.keyword(0)));
     }
 
     public static List<CommandSpec<LeaderCommand>> all() {

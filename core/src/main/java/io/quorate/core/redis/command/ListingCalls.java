@@ -54,7 +54,7 @@ public final class ListingCalls {
 
     /** Returns the prefix of the keys that one of these commands reveals. */
     static Bytes prefix(Arguments arguments) throws CommandException {
-        return switch (arguments.word(0)) {
+        return switch (arguments.keyword(0)) {
             case "SCAN" -> ScanOptions.of(arguments).glob().prefix();
             case "KEYS" -> new Glob(arguments.at(1)).prefix();
             default -> Bytes.EMPTY;

@@ -41,7 +41,7 @@ final class ObjectCommands {
 
     /** Replies with the encoding that Redis would choose for the value in SET. */
     private static Reply encoding(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (!arguments.word(1).equals("ENCODING")) {
+        if (!arguments.keyword(1).equals("ENCODING")) {
             throw Errors.subcommand("OBJECT", arguments.at(1));
         }
         if (arguments.count() != 3) {
@@ -81,14 +81,14 @@ final class ObjectCommands {
     }
 
     private static Reply usage(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (!arguments.word(1).equals("USAGE")) {
+        if (!arguments.keyword(1).equals("USAGE")) {
             throw Errors.subcommand("MEMORY", arguments.at(1));
         }
         if (arguments.count() < 3) {
             throw Errors.arity("memory|usage");
         }
         for (int index = 3; index < arguments.count(); index += 2) {
-            if (!arguments.word(index).equals("SAMPLES")
+            if (!arguments.keyword(index).equals("SAMPLES")
                     || index + 1 == arguments.count()
                     || arguments.integer(index + 1) < 0) {
                 throw Errors.syntax();

@@ -26,10 +26,10 @@ public record ScanOptions(Glob glob, int count, Optional<String> type) {
             if (index + 1 == arguments.count()) {
                 throw Errors.syntax();
             }
-            switch (arguments.word(index)) {
+            switch (arguments.keyword(index)) {
                 case "MATCH" -> glob = new Glob(arguments.at(index + 1));
                 case "COUNT" -> count = arguments.integer(index + 1);
-                case "TYPE" -> type = Optional.of(arguments.word(index + 1).toLowerCase(Locale.ROOT));
+                case "TYPE" -> type = Optional.of(arguments.keyword(index + 1).toLowerCase(Locale.ROOT));
                 default -> throw Errors.syntax();
             }
         }

@@ -59,11 +59,11 @@ final class StringCommands {
     /** As in Redis, an option may be repeated, and the expiry time is validated only if the key exists. */
     private static Reply getEx(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes key = arguments.at(1);
-        String option = arguments.count() > 2 ? arguments.word(2) : "";
+        String option = arguments.count() > 2 ? arguments.keyword(2) : "";
         boolean persists = option.equals("PERSIST");
         Optional<ExpiryOption.Form> form = ExpiryOption.Form.named(option);
         for (int index = 2; index < arguments.count(); index += persists ? 1 : 2) {
-            if (!arguments.word(index).equals(option)
+            if (!arguments.keyword(index).equals(option)
                     || !(persists || (form.isPresent() && index + 1 < arguments.count()))) {
                 throw Errors.syntax();
             }

@@ -43,10 +43,10 @@ public final class Values {
         keyspace.put(key, updated, new Lifetime.Keep());
     }
 
-    /** Replaces the bytes of a value, and announces the event. */
+    /** Replaces the bytes of a value, and publishes the keyspace event. */
     static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) throws CommandException {
         update(keyspace, key, bytes);
-        keyspace.announce(KeyspaceEvents.STRING, event, key);
+        keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, event, key);
     }
 
     /** Returns a key's value as a bulk reply, or null if the key does not exist. */

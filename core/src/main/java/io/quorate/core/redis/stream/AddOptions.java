@@ -23,7 +23,7 @@ final class AddOptions {
     /** Parses up to the first argument that is not an option. */
     AddOptions(Arguments arguments, boolean isAdd) throws CommandException {
         for (; index < arguments.count(); index++) {
-            String option = arguments.word(index);
+            String option = arguments.keyword(index);
             boolean hasValue = index + 1 < arguments.count();
             if (hasValue && (option.equals("MAXLEN") || option.equals("MINID"))) {
                 parseThreshold(arguments, option);
@@ -62,7 +62,7 @@ final class AddOptions {
         return number;
     }
 
-    /** Rejects options that do not go together. */
+    /** Rejects incompatible options. */
     void check(boolean isAdd) throws CommandException {
         if (limit > 0 && !trims()) {
             throw syntax("LIMIT cannot be used without specifying a trimming strategy");

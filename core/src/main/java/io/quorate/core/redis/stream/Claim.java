@@ -46,7 +46,8 @@ final class Claim {
 
     private static long integer(Arguments arguments, int index, String name) throws CommandException {
         return Arguments.number(arguments.at(index))
-                .orElseThrow(() -> new CommandException("ERR Invalid " + name + " argument for " + arguments.word(0)));
+                .orElseThrow(
+                        () -> new CommandException("ERR Invalid " + name + " argument for " + arguments.keyword(0)));
     }
 
     static Reply claim(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -71,7 +72,7 @@ final class Claim {
     private StreamId parseOptions(Arguments arguments, int first) throws CommandException {
         StreamId lastId = StreamId.MIN;
         for (int index = first; index < arguments.count(); index++) {
-            String option = arguments.word(index);
+            String option = arguments.keyword(index);
             boolean hasValue = index + 1 < arguments.count();
             if (option.equals("FORCE")) {
                 isForced = true;
@@ -118,11 +119,11 @@ final class Claim {
     private long parseAutomaticOptions(Arguments arguments) throws CommandException {
         long count = DEFAULT_COUNT;
         for (int index = 6; index < arguments.count(); index++) {
-            if (arguments.word(index).equals("COUNT") && index + 1 < arguments.count()) {
+            if (arguments.keyword(index).equals("COUNT") && index + 1 < arguments.count()) {
                 count = Arguments.number(arguments.at(++index))
                         .filter(given -> given > 0 && given <= MAX_COUNT)
                         .orElseThrow(() -> new CommandException("ERR COUNT must be > 0"));
-            } else if (arguments.word(index).equals("JUSTID")) {
+            } else if (arguments.keyword(index).equals("JUSTID")) {
                 returnsOnlyIds = true;
             } else {
                 throw Errors.syntax();

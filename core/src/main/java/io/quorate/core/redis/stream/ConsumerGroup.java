@@ -1,8 +1,8 @@
 package io.quorate.core.redis.stream;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.Item;
-import io.quorate.core.collection.Packing;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.Tree;
 import io.quorate.core.redis.Budget;
@@ -90,9 +90,9 @@ final class ConsumerGroup {
 
     private static ConsumerGroup decode(StoredStream stream, Bytes name, Bytes value) {
         ByteBuffer from = value.asBuffer();
-        ConsumerGroup group = new ConsumerGroup(stream, name, Packing.readVarint(from));
+        ConsumerGroup group = new ConsumerGroup(stream, name, BytePacker.readVarint(from));
         group.lastId = StreamId.read(from);
-        group.entriesRead = Packing.readVarint(from) - 1;
+        group.entriesRead = BytePacker.readVarint(from) - 1;
         return group;
     }
 
@@ -130,7 +130,7 @@ final class ConsumerGroup {
     void moveTo(StreamId id, long newEntriesRead) {
         lastId = id;
         entriesRead = newEntriesRead;
-        put(groupKey(name), packing().varint(number).raw(id.toBytes()).varint(entriesRead + 1));
+        put(groupKey(name), packer().varint(number).raw(id.toBytes()).varint(entriesRead + 1));
     }
 
     /** Moves past entries that are being delivered. */
@@ -166,7 +166,7 @@ final class ConsumerGroup {
 
     private static Consumer decodeConsumer(Bytes consumer, Bytes value) {
         ByteBuffer from = value.asBuffer();
-        return new Consumer(consumer, Packing.readVarint(from), Packing.readVarint(from) - 1);
+        return new Consumer(consumer, BytePacker.readVarint(from), BytePacker.readVarint(from) - 1);
     }
 
     /**
@@ -183,7 +183,7 @@ final class ConsumerGroup {
         if (stream.isChanged() || now - before.orElseThrow().seenMillis() >= SEEN_INTERVAL_MILLIS) {
             long activeMillis =
                     isActive ? now : before.map(Consumer::activeMillis).orElse(NEVER);
-            put(consumerKey(consumer), packing().varint(now).varint(activeMillis + 1));
+            put(consumerKey(consumer), packer().varint(now).varint(activeMillis + 1));
         }
     }
 
@@ -243,15 +243,14 @@ final class ConsumerGroup {
 
     private static Pending decodePending(StreamId id, Bytes value) {
         ByteBuffer from = value.asBuffer();
-        return new Pending(id, Packing.readString(from), Packing.readVarint(from), Packing.readVarint(from));
+        return new Pending(id, BytePacker.readString(from), BytePacker.readVarint(from), BytePacker.readVarint(from));
     }
 
     /** Adds a pending entry, or replaces the one with its ID. */
     void assign(Pending pending) {
         if (admitChange()) {
             StreamId id = pending.id();
-            Packing value = packing()
-                    .string(pending.consumer())
+            BytePacker value = packer().string(pending.consumer())
                     .varint(pending.deliveredMillis())
                     .varint(pending.deliveries());
             // In this order, a missing page cannot leave an owned entry that is not pending.
@@ -283,7 +282,7 @@ final class ConsumerGroup {
         return !budget.isExceeded();
     }
 
-    private Optional<Bytes> put(Bytes key, Packing value) {
+    private Optional<Bytes> put(Bytes key, BytePacker value) {
         stream.markChanged();
         return tree.put(key, value.toBytes());
     }
@@ -293,7 +292,7 @@ final class ConsumerGroup {
     }
 
     private static Bytes groupKey(Bytes name) {
-        return packing().varint(0).raw(name).toBytes();
+        return packer().varint(0).raw(name).toBytes();
     }
 
     private Bytes consumerKey(Bytes consumer) {
@@ -306,11 +305,11 @@ final class ConsumerGroup {
                 .toBytes();
     }
 
-    private Packing key(int kind) {
-        return packing().varint(number).varint(kind);
+    private BytePacker key(int kind) {
+        return packer().varint(number).varint(kind);
     }
 
-    private static Packing packing() {
-        return new Packing(64);
+    private static BytePacker packer() {
+        return new BytePacker(64);
     }
 }

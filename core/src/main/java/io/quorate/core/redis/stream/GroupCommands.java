@@ -30,7 +30,7 @@ final class GroupCommands {
     private GroupCommands() {}
 
     static Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {
-        String subcommand = arguments.word(1);
+        String subcommand = arguments.keyword(1);
         int arity = switch (subcommand) {
             case "CREATE", "SETID" -> -5;
             case "CREATECONSUMER", "DELCONSUMER" -> 5;
@@ -45,9 +45,9 @@ final class GroupCommands {
         boolean mayCreate = false;
         long entriesRead = StoredStream.UNKNOWN;
         for (int index = 5; index < arguments.count(); index++) {
-            if (subcommand.equals("CREATE") && arguments.word(index).equals("MKSTREAM")) {
+            if (subcommand.equals("CREATE") && arguments.keyword(index).equals("MKSTREAM")) {
                 mayCreate = true;
-            } else if (arguments.word(index).equals("ENTRIESREAD") && index + 1 < arguments.count()) {
+            } else if (arguments.keyword(index).equals("ENTRIESREAD") && index + 1 < arguments.count()) {
                 entriesRead = arguments.integer(++index);
                 if (entriesRead < StoredStream.UNKNOWN) {
                     throw new CommandException("ERR value for ENTRIESREAD must be positive or -1");
@@ -92,7 +92,7 @@ final class GroupCommands {
     private static Reply change(Arguments arguments, StoredStream stream, ConsumerGroup group, long entriesRead)
             throws CommandException {
         Bytes operand = arguments.at(4);
-        return switch (arguments.word(1)) {
+        return switch (arguments.keyword(1)) {
             case "SETID" -> {
                 if (arguments.count() > 7) {
                     throw Replies.subcommandSyntax(arguments);

@@ -52,7 +52,7 @@ final class InfoCommands {
     private InfoCommands() {}
 
     static Reply run(Arguments arguments, Keyspace keyspace) throws CommandException {
-        String subcommand = arguments.word(1);
+        String subcommand = arguments.keyword(1);
         int arity = switch (subcommand) {
             case "STREAM" -> -3;
             case "GROUPS" -> 3;
@@ -76,8 +76,8 @@ final class InfoCommands {
     }
 
     private static long parseLimit(Arguments arguments) throws CommandException {
-        boolean hasCount = arguments.count() == 6 && arguments.word(4).equals("COUNT");
-        if (!arguments.word(3).equals("FULL") || (arguments.count() != 4 && !hasCount)) {
+        boolean hasCount = arguments.count() == 6 && arguments.keyword(4).equals("COUNT");
+        if (!arguments.keyword(3).equals("FULL") || (arguments.count() != 4 && !hasCount)) {
             throw Replies.subcommandSyntax(arguments);
         }
         long count = hasCount ? arguments.integer(5) : DEFAULT_COUNT;

@@ -45,7 +45,7 @@ final class PendingCommands {
         if (arguments.count() < 6 || arguments.count() > 9) {
             throw Errors.syntax();
         }
-        boolean hasIdle = arguments.word(3).equals("IDLE");
+        boolean hasIdle = arguments.keyword(3).equals("IDLE");
         long minIdleMillis = hasIdle ? arguments.integer(4) : 0;
         int first = hasIdle ? 5 : 3;
         if (arguments.count() < first + 3) {

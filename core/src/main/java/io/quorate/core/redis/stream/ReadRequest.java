@@ -24,13 +24,13 @@ public record ReadRequest(
     public record Reader(Bytes group, Bytes consumer, boolean acknowledges) {}
 
     public static ReadRequest parse(Arguments arguments) throws CommandException {
-        boolean isGroup = arguments.word(0).equals("XREADGROUP");
+        boolean isGroup = arguments.keyword(0).equals("XREADGROUP");
         long count = 0;
         OptionalLong blockMillis = OptionalLong.empty();
         int groupIndex = 0;
         boolean acknowledges = true;
         for (int index = 1; index < arguments.count(); index++) {
-            String option = arguments.word(index);
+            String option = arguments.keyword(index);
             int left = arguments.count() - index - 1;
             if (option.equals("BLOCK") && left > 0) {
                 blockMillis = OptionalLong.of(timeoutMillis(arguments.at(++index)));

@@ -28,13 +28,13 @@ final class Replies {
     /** @param arity as in {@link CommandSpec} */
     static void checkSubcommandArity(Arguments arguments, int arity) throws CommandException {
         if (arity >= 0 ? arguments.count() != arity : arguments.count() < -arity) {
-            throw Errors.arity(arguments.name() + "|" + arguments.word(1));
+            throw Errors.arity(arguments.name() + "|" + arguments.keyword(1));
         }
     }
 
     static CommandException subcommandSyntax(Arguments arguments) {
         return new CommandException("ERR unknown subcommand or wrong number of arguments for '"
-                + Errors.abbreviate(arguments.at(1)) + "'. Try " + arguments.word(0) + " HELP.");
+                + Errors.abbreviate(arguments.at(1)) + "'. Try " + arguments.keyword(0) + " HELP.");
     }
 
     /** The error of XGROUP and XINFO, whose key and group follow the subcommand. */

@@ -1,9 +1,9 @@
 package io.quorate.core.redis.stream;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
-import io.quorate.core.collection.Packing;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
@@ -38,11 +38,11 @@ final class StoredStream {
     record Entry(StreamId id, Bytes fields) {
 
         Reply reply() {
-            List<Reply> words = new ArrayList<>();
+            List<Reply> fieldsAndValues = new ArrayList<>();
             for (ByteBuffer from = fields.asBuffer(); from.hasRemaining(); ) {
-                words.add(new Reply.Bulk(Packing.readString(from)));
+                fieldsAndValues.add(new Reply.Bulk(BytePacker.readString(from)));
             }
-            return Replies.array(id.reply(), new Reply.Array(words));
+            return Replies.array(id.reply(), new Reply.Array(fieldsAndValues));
         }
     }
 
@@ -67,8 +67,8 @@ final class StoredStream {
             ByteBuffer from = collection.header().asBuffer();
             lastId = StreamId.read(from);
             maxDeletedId = StreamId.read(from);
-            entriesAdded = Packing.readVarint(from);
-            groupsCreated = Packing.readVarint(from);
+            entriesAdded = BytePacker.readVarint(from);
+            groupsCreated = BytePacker.readVarint(from);
         }
     }
 
@@ -89,7 +89,7 @@ final class StoredStream {
         return !collection.header().isEmpty();
     }
 
-    /** Stores the stream and announces its events, if it has changed. */
+    /** Stores the stream and publishes its keyspace events, if it has changed. */
     void save() {
         if (isChanged) {
             collection.header(header(lastId, maxDeletedId, entriesAdded, groupsCreated));
@@ -98,7 +98,7 @@ final class StoredStream {
     }
 
     static Bytes header(StreamId lastId, StreamId maxDeletedId, long entriesAdded, long groupsCreated) {
-        return new Packing(3 * StreamId.BYTES)
+        return new BytePacker(3 * StreamId.BYTES)
                 .raw(lastId.toBytes())
                 .raw(maxDeletedId.toBytes())
                 .varint(entriesAdded)
@@ -106,9 +106,9 @@ final class StoredStream {
                 .toBytes();
     }
 
-    void markChanged(String... announced) {
+    void markChanged(String... newEvents) {
         isChanged = true;
-        events.addAll(List.of(announced));
+        events.addAll(List.of(newEvents));
     }
 
     boolean isChanged() {
@@ -159,9 +159,9 @@ final class StoredStream {
     }
 
     void append(StreamId id, List<Bytes> fields) {
-        Packing packing = new Packing(64);
-        fields.forEach(packing::string);
-        entries.put(id.toBytes(), packing.toBytes());
+        BytePacker packer = new BytePacker(64);
+        fields.forEach(packer::string);
+        entries.put(id.toBytes(), packer.toBytes());
         lastId = id;
         entriesAdded++;
         markChanged("xadd");

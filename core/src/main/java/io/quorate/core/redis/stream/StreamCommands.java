@@ -54,8 +54,8 @@ public final class StreamCommands {
                 ? new StreamId(keyspace.nowMillis(), 0)
                 : StreamId.parse(lacksSequence ? withSequenceZero(given) : given);
         options.check(true);
-        int words = arguments.count() - options.end() - 1;
-        if (words < 2 || words % 2 != 0) {
+        int argumentCount = arguments.count() - options.end() - 1;
+        if (argumentCount < 2 || argumentCount % 2 != 0) {
             throw Errors.arity("xadd");
         }
         if (!isAutomatic && !lacksSequence && id.equals(StreamId.MIN)) {
@@ -109,7 +109,7 @@ public final class StreamCommands {
         StreamId maxDeleted = StreamId.MIN;
         long added = StoredStream.UNKNOWN;
         for (int index = 3; index < arguments.count(); index += 2) {
-            switch (index + 1 < arguments.count() ? arguments.word(index) : "") {
+            switch (index + 1 < arguments.count() ? arguments.keyword(index) : "") {
                 case "ENTRIESADDED" -> {
                     added = arguments.integer(index + 1);
                     if (added < 0) {
@@ -151,7 +151,7 @@ public final class StreamCommands {
             StreamId end = StreamId.parseEnd(arguments.at(isReverse ? 2 : 3));
             long limit = Long.MAX_VALUE;
             for (int index = 4; index < arguments.count(); index += 2) {
-                if (!arguments.word(index).equals("COUNT") || index + 1 == arguments.count()) {
+                if (!arguments.keyword(index).equals("COUNT") || index + 1 == arguments.count()) {
                     throw Errors.syntax();
                 }
                 limit = Math.max(0, arguments.integer(index + 1));

@@ -3,8 +3,8 @@ package io.quorate.core.redis.stream;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.Item;
-import io.quorate.core.collection.Packing;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
 import io.quorate.core.redis.Arguments;
@@ -41,8 +41,8 @@ public final class StreamElements {
             ByteBuffer from = stream.header().asBuffer();
             lastId = StreamId.read(from);
             maxDeletedId = StreamId.read(from);
-            entriesAdded = Packing.readVarint(from);
-            groupsCreated = Packing.readVarint(from);
+            entriesAdded = BytePacker.readVarint(from);
+            groupsCreated = BytePacker.readVarint(from);
         }
     }
 
@@ -58,7 +58,7 @@ public final class StreamElements {
         for (Item entry : stream.primary().range(Math.min(from, length), Math.min(to, length))) {
             List<Bytes> parts = new ArrayList<>(List.of(text(StreamId.of(entry))));
             for (ByteBuffer fields = entry.value().asBuffer(); fields.hasRemaining(); ) {
-                parts.add(Packing.readString(fields));
+                parts.add(BytePacker.readString(fields));
             }
             elements.add(new Element(Kind.ENTRY, parts));
         }
@@ -74,24 +74,28 @@ public final class StreamElements {
     private Optional<Element> ofGroup(Item item) {
         ByteBuffer key = item.key().asBuffer();
         ByteBuffer value = item.value().asBuffer();
-        long number = Packing.readVarint(key);
+        long number = BytePacker.readVarint(key);
         if (number == 0) {
-            Packing.readVarint(value);
-            return Optional.of(element(Kind.GROUP, rest(key), StreamId.read(value), Packing.readVarint(value) - 1));
+            BytePacker.readVarint(value);
+            return Optional.of(element(Kind.GROUP, rest(key), StreamId.read(value), BytePacker.readVarint(value) - 1));
         }
         Bytes group = groupName(number);
         return switch (key.get()) {
             case ConsumerGroup.CONSUMERS ->
                 Optional.of(element(
-                        Kind.CONSUMER, group, rest(key), Packing.readVarint(value), Packing.readVarint(value) - 1));
+                        Kind.CONSUMER,
+                        group,
+                        rest(key),
+                        BytePacker.readVarint(value),
+                        BytePacker.readVarint(value) - 1));
             case ConsumerGroup.PENDING ->
                 Optional.of(element(
                         Kind.PENDING,
                         group,
-                        Packing.readString(value),
+                        BytePacker.readString(value),
                         StreamId.of(item),
-                        Packing.readVarint(value),
-                        Packing.readVarint(value)));
+                        BytePacker.readVarint(value),
+                        BytePacker.readVarint(value)));
             default -> Optional.empty();
         };
     }
@@ -100,7 +104,7 @@ public final class StreamElements {
         if (groupNames.isEmpty()) {
             for (Item group : groups.examine(0, groups.rank(ConsumerGroup.GROUPS_END))) {
                 groupNames.put(
-                        Packing.readVarint(group.value().asBuffer()),
+                        BytePacker.readVarint(group.value().asBuffer()),
                         group.key().slice(1, group.key().length()));
             }
         }
@@ -112,7 +116,7 @@ public final class StreamElements {
         if (element.kind() == Kind.ENTRY) {
             StreamId id = StreamId.parse(element.part("id"));
             require(id.isAfter(lastId), "the IDs of a stream's entries must ascend");
-            Packing fields = new Packing(Long.SIZE);
+            BytePacker fields = new BytePacker(Long.SIZE);
             element.parts().stream().skip(1).forEach(fields::string);
             stream.primary().put(id.toBytes(), fields.toBytes());
             lastId = id;
@@ -131,40 +135,40 @@ public final class StreamElements {
 
     private void appendToGroup(Element element) throws CommandException {
         ConsumerGroup.checkName(element.part("group"));
-        Packing groupKey = packing(0).raw(element.part("group"));
+        BytePacker groupKey = packer(0).raw(element.part("group"));
         if (element.kind() == Kind.GROUP) {
             add(
                     groupKey,
-                    packing(++groupsCreated)
+                    packer(++groupsCreated)
                             .raw(StreamId.parse(element.part("lastDeliveredId")).toBytes())
                             .varint(number(element, "entriesRead", StoredStream.UNKNOWN) + 1));
             return;
         }
         Optional<Bytes> group = groups.find(groupKey.toBytes());
         require(group.isPresent(), "a group must precede its consumers and pending entries");
-        long number = Packing.readVarint(group.orElseThrow().asBuffer());
+        long number = BytePacker.readVarint(group.orElseThrow().asBuffer());
         Bytes consumer = element.part("consumer");
         ConsumerGroup.checkName(consumer);
-        Packing consumerKey = packing(number).varint(ConsumerGroup.CONSUMERS).raw(consumer);
+        BytePacker consumerKey = packer(number).varint(ConsumerGroup.CONSUMERS).raw(consumer);
         if (element.kind() == Kind.CONSUMER) {
             add(
                     consumerKey,
-                    packing(number(element, "seenMillis", 0))
+                    packer(number(element, "seenMillis", 0))
                             .varint(number(element, "activeMillis", ConsumerGroup.NEVER) + 1));
             return;
         }
         require(groups.find(consumerKey.toBytes()).isPresent(), "a consumer must precede its pending entries");
         Bytes id = StreamId.parse(element.part("id")).toBytes();
         add(
-                packing(number).varint(ConsumerGroup.PENDING).raw(id),
-                new Packing(Long.SIZE)
+                packer(number).varint(ConsumerGroup.PENDING).raw(id),
+                new BytePacker(Long.SIZE)
                         .string(consumer)
                         .varint(number(element, "deliveredMillis", 0))
                         .varint(number(element, "deliveries", 0)));
-        add(packing(number).varint(ConsumerGroup.OWNED).string(consumer).raw(id), new Packing(0));
+        add(packer(number).varint(ConsumerGroup.OWNED).string(consumer).raw(id), new BytePacker(0));
     }
 
-    private void add(Packing key, Packing value) throws CommandException {
+    private void add(BytePacker key, BytePacker value) throws CommandException {
         require(groups.put(key.toBytes(), value.toBytes()).isEmpty(), "a group, consumer or pending entry is repeated");
     }
 
@@ -180,8 +184,8 @@ public final class StreamElements {
         }
     }
 
-    private static Packing packing(long first) {
-        return new Packing(Long.SIZE).varint(first);
+    private static BytePacker packer(long first) {
+        return new BytePacker(Long.SIZE).varint(first);
     }
 
     private static Bytes rest(ByteBuffer from) {

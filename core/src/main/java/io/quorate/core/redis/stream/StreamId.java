@@ -1,8 +1,8 @@
 package io.quorate.core.redis.stream;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.Item;
-import io.quorate.core.collection.Packing;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
@@ -29,7 +29,7 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
         if (given.length() > MAX_TEXT_BYTES) {
             return Optional.empty();
         }
-        String text = Arguments.word(given);
+        String text = Arguments.keyword(given);
         int dash = text.indexOf('-');
         try {
             return Optional.of(new StreamId(
@@ -101,7 +101,7 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
     }
 
     Bytes toBytes() {
-        return new Packing(BYTES)
+        return new BytePacker(BYTES)
                 .bigEndian(millis, Long.BYTES)
                 .bigEndian(sequence, Long.BYTES)
                 .toBytes();

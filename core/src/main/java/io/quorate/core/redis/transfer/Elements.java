@@ -3,15 +3,15 @@ package io.quorate.core.redis.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
-import io.quorate.core.collection.Packing;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
-import io.quorate.core.redis.collection.ScoredSet;
 import io.quorate.core.redis.collection.Scores;
+import io.quorate.core.redis.collection.StoredSortedSet;
 import io.quorate.core.redis.stream.StreamElements;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class Elements {
                         .map(item -> Element.of(Kind.MEMBER, item.key()))
                         .toList();
             case ZSET ->
-                (from, to) -> new ScoredSet(collection)
+                (from, to) -> new StoredSortedSet(collection)
                         .range(from, to).stream()
                                 .map(entry -> Element.of(
                                         Kind.SCORED_MEMBER, entry.member(), Bytes.utf8(Scores.format(entry.score()))))
@@ -107,8 +107,8 @@ public final class Elements {
                 case HASH -> insertions.add(() -> collection.dictionary().put(first, last));
                 case SET -> insertions.add(() -> collection.dictionary().put(first, Bytes.EMPTY));
                 case ZSET -> {
-                    var entry = new ScoredSet.Entry(first, Scores.parse(last, Errors.NOT_A_FLOAT));
-                    insertions.add(() -> new ScoredSet(collection).put(entry));
+                    var entry = new StoredSortedSet.Entry(first, Scores.parse(last, Errors.NOT_A_FLOAT));
+                    insertions.add(() -> new StoredSortedSet(collection).put(entry));
                 }
                 case LIST -> collection.primary().insert(collection.length(), new Item(Bytes.EMPTY, first));
                 case STREAM -> new StreamElements(collection).append(element);
@@ -124,22 +124,22 @@ public final class Elements {
 
     /** Encodes elements: {@code (kind:varint count:varint part:string…)…}. */
     public static Bytes pack(List<Element> elements) {
-        Packing packing = new Packing(elements.size() * Long.SIZE);
+        BytePacker packer = new BytePacker(elements.size() * Long.SIZE);
         for (Element element : elements) {
-            packing.varint(KINDS.indexOf(element.kind())).varint(element.parts().size());
-            element.parts().forEach(packing::string);
+            packer.varint(KINDS.indexOf(element.kind())).varint(element.parts().size());
+            element.parts().forEach(packer::string);
         }
-        return packing.toBytes();
+        return packer.toBytes();
     }
 
     /** The inverse of {@link #pack}. */
     public static List<Element> unpack(Bytes packed) {
         List<Element> elements = new ArrayList<>();
         for (ByteBuffer from = packed.asBuffer(); from.hasRemaining(); ) {
-            Kind kind = KINDS.get((int) Packing.readVarint(from));
+            Kind kind = KINDS.get((int) BytePacker.readVarint(from));
             List<Bytes> parts = new ArrayList<>();
-            for (long left = Packing.readVarint(from); left > 0; left--) {
-                parts.add(Packing.readString(from));
+            for (long left = BytePacker.readVarint(from); left > 0; left--) {
+                parts.add(BytePacker.readString(from));
             }
             elements.add(new Element(kind, parts));
         }

@@ -3,7 +3,7 @@ package io.quorate.core.redis.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
-import io.quorate.core.collection.Packing;
+import io.quorate.core.collection.BytePacker;
 import java.util.HexFormat;
 
 /**
@@ -30,7 +30,7 @@ public final class StagingKeys {
         Bytes start = key.slice(0, Math.min(key.length(), Limits.MAX_KEY_BYTES - SUFFIX_BYTES));
         // The expected number of tries is the number of partitions.
         for (int salt = 0; ; salt++) {
-            Bytes staging = new Packing(start.length() + SUFFIX_BYTES)
+            Bytes staging = new BytePacker(start.length() + SUFFIX_BYTES)
                     .raw(start)
                     .raw(Bytes.utf8(INFIX + HEX.toHexDigits(upload) + HEX.toHexDigits(parts) + HEX.toHexDigits(salt)))
                     .toBytes();

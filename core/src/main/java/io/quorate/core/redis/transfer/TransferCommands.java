@@ -53,7 +53,7 @@ public final class TransferCommands {
 
     public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
         return Stream.of(READ, WRITE)
-                .filter(spec -> spec.name().equals(command.word(0)))
+                .filter(spec -> spec.name().equals(command.keyword(0)))
                 .findFirst();
     }
 

@@ -107,7 +107,7 @@ public final class Progress {
     }
 
     /** Returns the time since the last reply, or since the first message if there was none. */
-    long silentNanos(long nowNanos) {
+    long nanosSinceReply(long nowNanos) {
         return nowNanos - lastReplyNanos;
     }
 
@@ -120,7 +120,7 @@ public final class Progress {
     }
 
     /** Backs off and shrinks the window after a timeout. */
-    void overdue() {
+    void timedOut() {
         backOff();
         windowDivisor = MAX_WINDOW_DIVISOR;
     }
@@ -138,9 +138,9 @@ public final class Progress {
         next = Math.max(index, match + 1);
     }
 
-    public PartitionReport.PeerProgress report(long lastIndex, long closeEntries) {
-        boolean close = mode == Mode.REPLICATE && match >= 0 && match + closeEntries >= lastIndex;
+    public PartitionReport.PeerProgress report(long lastIndex, long maxPromotionLag) {
+        boolean caughtUp = mode == Mode.REPLICATE && match >= 0 && match + maxPromotionLag >= lastIndex;
         int percent = snapshot == null ? -1 : snapshot.percent();
-        return new PartitionReport.PeerProgress(member, match, learner, percent, close);
+        return new PartitionReport.PeerProgress(member, match, learner, percent, caughtUp);
     }
 }

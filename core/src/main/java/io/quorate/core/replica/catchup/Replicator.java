@@ -26,17 +26,17 @@ public final class Replicator {
     public static final int MAX_IN_FLIGHT = 4_096;
 
     /** A snapshot transfer is aborted after this long without a reply. */
-    private static final long MAX_SILENCE_NANOS = 30_000 * Now.NANOS_PER_MILLI;
+    private static final long SNAPSHOT_TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
 
     /** The entries pinned for a lagging peer are released after this long without a reply. */
-    public static final long MAX_LAG_SILENCE_NANOS = 5_000 * Now.NANOS_PER_MILLI;
+    public static final long LAGGING_PEER_TIMEOUT_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
     private final WriteTracer tracer;
     private final Retention retention;
-    private long noticeAtNanos = Long.MAX_VALUE;
+    private long commitUpdateAtNanos = Long.MAX_VALUE;
 
     public Replicator(Replica replica, WorkerContext context, LeaderTerm term, WriteTracer tracer) {
         this.replica = replica;
@@ -118,7 +118,7 @@ public final class Replicator {
                         previous,
                         replica.commitIndex(),
                         entries,
-                        replica.clock().announced())));
+                        replica.clock().timeForAppend())));
     }
 
     public void appended(Progress progress, Replication.Appended reply) {
@@ -242,8 +242,8 @@ public final class Replicator {
 
     /** Schedules an empty append that carries the commit index, in case no further entry does. */
     public void commitAdvanced() {
-        noticeAtNanos = context.nanos() + context.settings.commitNoticeNanos();
-        context.wakeBy(noticeAtNanos);
+        commitUpdateAtNanos = context.nanos() + context.settings.commitUpdateDelayNanos();
+        context.wakeBy(commitUpdateAtNanos);
     }
 
     /** Resends unacknowledged messages, which may have been lost with the previous connection. */
@@ -260,37 +260,37 @@ public final class Replicator {
 
     public void tick() {
         long now = context.nanos();
-        boolean notice = noticeAtNanos <= now;
-        if (notice) {
-            noticeAtNanos = Long.MAX_VALUE;
+        boolean commitUpdateDue = commitUpdateAtNanos <= now;
+        if (commitUpdateDue) {
+            commitUpdateAtNanos = Long.MAX_VALUE;
         } else {
-            context.wakeBy(noticeAtNanos);
+            context.wakeBy(commitUpdateAtNanos);
         }
         long last = replica.log().last().index();
         for (Progress progress : term.peers()) {
             if (progress.diskReplaced) {
                 continue;
             }
-            abortIfSilent(progress);
-            boolean waits = progress.match < last
+            abortIfUnresponsive(progress);
+            boolean awaitsAck = progress.match < last
                     || progress.mode != Progress.Mode.REPLICATE
                     || progress.applied < replica.commitIndex();
-            if (waits && progress.resendAtNanos(context.settings) <= now) {
-                progress.overdue();
+            if (awaitsAck && progress.resendAtNanos(context.settings) <= now) {
+                progress.timedOut();
                 resend(progress);
-            } else if (notice
+            } else if (commitUpdateDue
                     && progress.mode == Progress.Mode.REPLICATE
                     && progress.sentCommit < replica.commitIndex()) {
-                sendNotice(progress);
+                sendCommitUpdate(progress);
             }
-            if (waits) {
+            if (awaitsAck) {
                 context.wakeBy(progress.resendAtNanos(context.settings));
             }
         }
     }
 
     /** Sends the commit index, or a snapshot if the peer needs trimmed entries. */
-    private void sendNotice(Progress progress) {
+    private void sendCommitUpdate(Progress progress) {
         if (progress.next <= replica.log().base().index()) {
             sendSnapshot(progress, false);
         } else {
@@ -298,9 +298,9 @@ public final class Replicator {
         }
     }
 
-    private void abortIfSilent(Progress progress) {
-        long limit = progress.snapshot == null ? MAX_LAG_SILENCE_NANOS : MAX_SILENCE_NANOS;
-        if (progress.pin != null && progress.silentNanos(context.nanos()) > limit) {
+    private void abortIfUnresponsive(Progress progress) {
+        long limit = progress.snapshot == null ? LAGGING_PEER_TIMEOUT_NANOS : SNAPSHOT_TIMEOUT_NANOS;
+        if (progress.pin != null && progress.nanosSinceReply(context.nanos()) > limit) {
             abortTransfer(progress);
         }
     }

@@ -51,7 +51,8 @@ public final class Retention {
     }
 
     private boolean isResponsive(Progress progress) {
-        return !progress.diskReplaced && progress.silentNanos(context.nanos()) <= Replicator.MAX_LAG_SILENCE_NANOS;
+        return !progress.diskReplaced
+                && progress.nanosSinceReply(context.nanos()) <= Replicator.LAGGING_PEER_TIMEOUT_NANOS;
     }
 
     void unpin(Progress progress) {

@@ -37,18 +37,18 @@ public sealed interface AtomicEvaluation {
             Bytes key = command.key();
             Optional<Record> current = after.containsKey(key) ? after.get(key) : recordOf.apply(key);
             switch (evaluation.of(command, current)) {
-                case Evaluation.Verdict.Store(Record record, Optional<Bytes> result) -> {
+                case Evaluation.Result.Store(Record record, Optional<Bytes> result) -> {
                     after.put(key, Optional.of(record));
                     items.add(new ItemResult(current.isPresent(), result));
                 }
-                case Evaluation.Verdict.Remove _ -> {
+                case Evaluation.Result.Remove _ -> {
                     after.put(key, Optional.empty());
                     items.add(new ItemResult(current.isPresent(), Optional.empty()));
                 }
-                case Evaluation.Verdict.Read _ ->
+                case Evaluation.Result.Read _ ->
                     items.add(ItemResult.of(
                             current.map(StoredCollection::summarize).map(evaluation::toWallTime)));
-                case Evaluation.Verdict.Reject(Outcome outcome) -> {
+                case Evaluation.Result.Reject(Outcome outcome) -> {
                     return new Rejected(numbered(outcome, items.size()));
                 }
             }

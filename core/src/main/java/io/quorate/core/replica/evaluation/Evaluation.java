@@ -16,22 +16,22 @@ import java.util.Optional;
 /** The state machine of one key: evaluates a command against the current record. */
 public final class Evaluation {
     /** The effect of a command. */
-    public sealed interface Verdict {
+    public sealed interface Result {
         /**
          * Stores the record.
          *
          * @param result returned to the client along with the revision
          */
-        record Store(Record record, Optional<Bytes> result) implements Verdict {}
+        record Store(Record record, Optional<Bytes> result) implements Result {}
 
         /** Changes nothing and returns the current record. */
-        record Read() implements Verdict {}
+        record Read() implements Result {}
 
         /** The key is removed, whether or not it exists. */
-        record Remove() implements Verdict {}
+        record Remove() implements Result {}
 
         /** Changes nothing and returns the reason. */
-        record Reject(Outcome outcome) implements Verdict {}
+        record Reject(Outcome outcome) implements Result {}
     }
 
     private static final int MAX_DIGITS = 20;
@@ -63,33 +63,33 @@ public final class Evaluation {
     }
 
     /** @param current empty if the key is missing or expired */
-    public Verdict of(Command command, Optional<Record> current) {
+    public Result of(Command command, Optional<Record> current) {
         if (!command.condition().holds(current)) {
             return conditionFailed(current);
         }
         return switch (command) {
             case Command.Put put -> put(put, current);
-            case Command.Delete _ -> new Verdict.Remove();
-            case Command.Get _ -> new Verdict.Read();
+            case Command.Delete _ -> new Result.Remove();
+            case Command.Get _ -> new Result.Read();
             case Command.Add add -> add(add, current);
-            case Command.Retime retime ->
-                current.<Verdict>map(record -> retime(retime, record)).orElseGet(() -> conditionFailed(current));
+            case Command.Retime expire ->
+                current.<Result>map(record -> expire(expire, record)).orElseGet(() -> conditionFailed(current));
             case Command.Replicate replicate -> replicate(replicate, current);
             case Command.OpenSession _, Command.Clear _ ->
                 throw new IllegalArgumentException("the command applies to a partition, not to a key");
         };
     }
 
-    private static Verdict conditionFailed(Optional<Record> current) {
+    private static Result conditionFailed(Optional<Record> current) {
         Revision revision = current.map(Record::revision).orElse(Revision.NONE);
-        return new Verdict.Reject(new Outcome.ConditionFailed(revision));
+        return new Result.Reject(new Outcome.ConditionFailed(revision));
     }
 
-    private Verdict put(Command.Put command, Optional<Record> current) {
+    private Result put(Command.Put command, Optional<Record> current) {
         return stored(command.value(), expiresMillis(command.lifetime(), current), Optional.empty());
     }
 
-    private Verdict retime(Command.Retime command, Record current) {
+    private Result expire(Command.Retime command, Record current) {
         long expires = expiresMillis(command.lifetime(), Optional.of(current));
         return stored(current.value(), expires, Optional.empty());
     }
@@ -110,11 +110,11 @@ public final class Evaluation {
         return offset.toWallTime(logTimeMillis);
     }
 
-    private Verdict stored(Value value, long expiresMillis, Optional<Bytes> result) {
-        return new Verdict.Store(new Record(value, revision, logTimeMillis, expiresMillis, ""), result);
+    private Result stored(Value value, long expiresMillis, Optional<Bytes> result) {
+        return new Result.Store(new Record(value, revision, logTimeMillis, expiresMillis, ""), result);
     }
 
-    private Verdict add(Command.Add command, Optional<Record> current) {
+    private Result add(Command.Add command, Optional<Record> current) {
         Optional<Long> before =
                 current.map(record -> number(record.value().bytes())).orElse(Optional.of(0L));
         if (before.isEmpty()) {
@@ -136,8 +136,8 @@ public final class Evaluation {
         return stored(value, current.map(Record::expiresMillis).orElse(Record.NEVER), Optional.of(text));
     }
 
-    private static Verdict notAnInteger(String detail) {
-        return new Verdict.Reject(new Outcome.NotApplied(Problem.NOT_AN_INTEGER, detail));
+    private static Result notAnInteger(String detail) {
+        return new Result.Reject(new Outcome.NotApplied(Problem.NOT_AN_INTEGER, detail));
     }
 
     /** Parses a decimal integer, accepting only the canonical form. */
@@ -155,14 +155,14 @@ public final class Evaluation {
         });
     }
 
-    private Verdict replicate(Command.Replicate command, Optional<Record> current) {
+    private Result replicate(Command.Replicate command, Optional<Record> current) {
         if (current.filter(record -> !isNewer(command, toWallTime(record))).isPresent()) {
             return conditionFailed(current);
         }
         long time = command.originTimeMillis();
         long wallMillis = time == Command.Replicate.ONLY_IF_ABSENT ? offset.toWallTime(logTimeMillis) : time;
         long modified = command.origin().isEmpty() ? offset.toLogTime(wallMillis) : wallMillis;
-        return new Verdict.Store(
+        return new Result.Store(
                 new Record(command.value(), revision, modified, Record.NEVER, command.origin()), Optional.empty());
     }
 

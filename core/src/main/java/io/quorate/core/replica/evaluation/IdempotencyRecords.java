@@ -44,11 +44,11 @@ public final class IdempotencyRecords {
     }
 
     /** Returns the idempotency record for a write. */
-    public static IdempotencyRecord outcome(WriteName name, PendingWrite write) {
+    public static IdempotencyRecord outcome(WriteName writeId, PendingWrite write) {
         return new IdempotencyRecord(
-                name.fingerprint(),
-                write.rejection.map(IdempotencyRecords::end).orElse(IdempotencyRecord.Status.APPLIED),
-                write.rejection.map(IdempotencyRecords::found).orElse(write.revision),
+                writeId.fingerprint(),
+                write.rejection.map(IdempotencyRecords::status).orElse(IdempotencyRecord.Status.APPLIED),
+                write.rejection.map(IdempotencyRecords::currentRevision).orElse(write.revision),
                 write.rejection.map(IdempotencyRecords::item).orElse(0),
                 Boolean.TRUE.equals(write.existed),
                 write.result);
@@ -73,9 +73,9 @@ public final class IdempotencyRecords {
     }
 
     /** Returns the outcome for a retry, given that of the first attempt. */
-    public Outcome replay(WriteName name, IdempotencyRecord first) {
-        if (first.fingerprint() != name.fingerprint()) {
-            return new Outcome.NotApplied(Problem.IDEMPOTENCY_REUSED, reused(name));
+    public Outcome replay(WriteName writeId, IdempotencyRecord first) {
+        if (first.fingerprint() != writeId.fingerprint()) {
+            return new Outcome.NotApplied(Problem.IDEMPOTENCY_REUSED, reused(writeId));
         }
         return switch (first.status()) {
             case CONDITION_FAILED -> new Outcome.ConditionFailed(first.revision(), first.item());
@@ -93,8 +93,8 @@ public final class IdempotencyRecords {
         };
     }
 
-    private static String reused(WriteName name) {
-        return switch (name) {
+    private static String reused(WriteName writeId) {
+        return switch (writeId) {
             case IdempotencyKey _ ->
                 "the idempotency key was already used for a different write to this key; nothing was"
                         + " written: use a new idempotency key for each write";
@@ -105,13 +105,13 @@ public final class IdempotencyRecords {
         };
     }
 
-    private static IdempotencyRecord.Status end(Outcome rejection) {
+    private static IdempotencyRecord.Status status(Outcome rejection) {
         return rejection instanceof Outcome.ConditionFailed
                 ? IdempotencyRecord.Status.CONDITION_FAILED
                 : IdempotencyRecord.Status.NOT_AN_INTEGER;
     }
 
-    private static Revision found(Outcome rejection) {
+    private static Revision currentRevision(Outcome rejection) {
         return rejection instanceof Outcome.ConditionFailed failed ? failed.current() : Revision.NONE;
     }
 

@@ -29,15 +29,15 @@ public final class Sessions {
     static final int MAX_STATE_BYTES = 64 << 10;
 
     /** How to handle a write. */
-    public sealed interface Verdict {
+    public sealed interface Result {
         /** The write is new. */
-        record Accept() implements Verdict {}
+        record Accept() implements Result {}
 
         /** The session's state determines the outcome, which is final once that state is committed. */
-        record Replay(Outcome outcome) implements Verdict {}
+        record Replay(Outcome outcome) implements Result {}
 
         /** The write is rejected, and the rejection is not recorded. */
-        record Reject(Outcome outcome) implements Verdict {}
+        record Reject(Outcome outcome) implements Result {}
     }
 
     private final WorkerSettings settings;
@@ -72,33 +72,33 @@ public final class Sessions {
      *
      * @param user empty for an anonymous client, which gets here only while it has full access
      */
-    public Verdict evaluate(String user, SessionSequence write, Record session, IdempotencyRecords records) {
+    public Result evaluate(String user, SessionSequence write, Record session, IdempotencyRecords records) {
         if (!user.isEmpty() && !session.origin().isEmpty() && !user.equals(session.origin())) {
-            return new Verdict.Reject(new Outcome.NotApplied(
+            return new Result.Reject(new Outcome.NotApplied(
                     Problem.FORBIDDEN,
                     "session %s belongs to another user: open a session as %s".formatted(write.session(), user)));
         }
         SessionState state = state(session, write);
         Optional<IdempotencyRecord> outcome = state.outcome(write.sequence());
         if (write.sequence() < state.lowest()) {
-            return new Verdict.Replay(new Outcome.Unknown(
+            return new Result.Replay(new Outcome.Unknown(
                     ("session %s has acknowledged all writes below sequence number %d and discarded the"
                                     + " outcome of %d; the write is not applied again")
                             .formatted(write.session(), state.lowest(), write.sequence()),
                     true));
         }
         if (outcome.isPresent()) {
-            return new Verdict.Replay(records.replay(write, outcome.get()));
+            return new Result.Replay(records.replay(write, outcome.get()));
         }
         boolean full = session.value().bytes().length() > MAX_STATE_BYTES
                 && SessionStateCodecV1.encode(state).length() > MAX_STATE_BYTES;
         return full
-                ? new Verdict.Reject(new Outcome.NotApplied(
+                ? new Result.Reject(new Outcome.NotApplied(
                         Problem.OVERLOADED,
                         ("session %s stores the outcomes of %d writes, more than %d bytes: acknowledge"
                                         + " the received responses with the next write")
                                 .formatted(write.session(), state.outcomes().size(), MAX_STATE_BYTES)))
-                : new Verdict.Accept();
+                : new Result.Accept();
     }
 
     /** Returns the change that records a write's outcome in its session. It is logged with the write's effect. */

@@ -84,7 +84,7 @@ public final class Follower {
         boolean fits = previous.index() < log.base().index() || log.matches(previous);
         if (context.dropsAppends() && !(fits && append.entries().isEmpty())) {
             if (fits) {
-                learn(previous.index(), append.commitIndex());
+                updateCommitIndex(previous.index(), append.commitIndex());
             }
             return;
         }
@@ -93,13 +93,13 @@ public final class Follower {
             return;
         }
         append.entries().forEach(this::appendEntry);
-        learn(previous.index() + append.entries().size(), append.commitIndex());
+        updateCommitIndex(previous.index() + append.entries().size(), append.commitIndex());
         if (acknowledged() >= confirmed) {
             acknowledge();
         }
     }
 
-    private void learn(long index, long commitIndex) {
+    private void updateCommitIndex(long index, long commitIndex) {
         confirm(index);
         leaderCommit = Math.max(leaderCommit, commitIndex);
         advance();

@@ -1,5 +1,5 @@
 /**
- * The follower's side of replication. {@code Follower} appends and acknowledges entries, {@code Fencing} honours
+ * The follower's side of replication. {@code Follower} appends and acknowledges entries, {@code Fencing} honors
  * granted leases and replies to fences, and {@code SnapshotReceiver} replaces missing or damaged state.
  */
 @NullMarked

@@ -51,7 +51,7 @@ public final class BackupStream {
         emitApplied();
         Effect end = new Effect.ReportCommitPosition(
                 round, replica.partition, replica.table().applied());
-        lease.confirm(new Lease.Claim(
+        lease.confirm(new Lease.PendingResponse(
                 Origin.NONE, context.nanos(), context.nanos() + CONFIRM_NANOS, () -> context.emit(end), _ -> {}));
     }
 }

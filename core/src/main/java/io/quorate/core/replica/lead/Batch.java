@@ -81,7 +81,7 @@ final class Batch {
         mayHavePages |= replica.table().hasAppliedPages() || context.redis.storesPages(replica.partition);
     }
 
-    /** Sets who is told of each change. It must not change the batch. */
+    /** Sets the listener for changes. It must not change the batch. */
     void onChange(Consumer<Change> newListener) {
         listener = newListener;
     }
@@ -244,7 +244,7 @@ final class Batch {
         add(expire);
     }
 
-    /** Removes and announces a record that the store reported as expired, unless it has changed since. */
+    /** Removes an expired record that the store reported and publishes its event, unless it has changed since. */
     void expired(Expiries.Due due, KeyspaceEvents events) {
         Change.Expire expire = new Change.Expire(due.space(), due.key());
         makeRoomFor(expire);

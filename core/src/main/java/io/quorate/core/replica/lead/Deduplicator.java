@@ -54,19 +54,19 @@ final class Deduplicator {
     }
 
     /** Accepts the write unless it is a retry. */
-    void admit(WriteAttempt attempt, WriteName name) {
-        if (name instanceof SessionSequence sequence && sequence.session().partition() != partition) {
+    void admit(WriteAttempt attempt, WriteName writeId) {
+        if (writeId instanceof SessionSequence sequence && sequence.session().partition() != partition) {
             responder.respond(attempt.origin, ofOtherPartition(sequence));
             return;
         }
-        Bytes id = IdempotencyIds.of(name);
+        Bytes id = IdempotencyIds.of(writeId);
         Lookup known = writes.known(attempt, Space.IDEMPOTENCY, id);
         if (known instanceof Lookup.NotInMemory) {
             loads.await(Space.IDEMPOTENCY, id, attempt);
             return;
         }
-        Optional<Record> record = storedRecord(attempt, name);
-        switch (name) {
+        Optional<Record> record = storedRecord(attempt, writeId);
+        switch (writeId) {
             case IdempotencyKey key -> admitKeyed(attempt, key, record);
             case SessionSequence sequence -> admitSequenced(attempt, sequence, record);
         }
@@ -79,8 +79,8 @@ final class Deduplicator {
                         .formatted(write.session(), write.session().partition(), partition));
     }
 
-    private static Optional<Record> storedRecord(WriteAttempt attempt, WriteName name) {
-        return attempt.known(Space.IDEMPOTENCY, IdempotencyIds.of(name)) instanceof Lookup.Found(Record record)
+    private static Optional<Record> storedRecord(WriteAttempt attempt, WriteName writeId) {
+        return attempt.known(Space.IDEMPOTENCY, IdempotencyIds.of(writeId)) instanceof Lookup.Found(Record record)
                 ? Optional.of(record)
                 : Optional.empty();
     }
@@ -123,9 +123,9 @@ final class Deduplicator {
             replay(attempt, sessions.ended(write));
         } else {
             switch (sessions.evaluate(attempt.origin.user(), write, session.get(), records)) {
-                case Sessions.Verdict.Accept() -> writes.accept(attempt);
-                case Sessions.Verdict.Replay(Outcome outcome) -> replay(attempt, outcome);
-                case Sessions.Verdict.Reject(Outcome outcome) -> responder.respond(attempt.origin, outcome);
+                case Sessions.Result.Accept() -> writes.accept(attempt);
+                case Sessions.Result.Replay(Outcome outcome) -> replay(attempt, outcome);
+                case Sessions.Result.Reject(Outcome outcome) -> responder.respond(attempt.origin, outcome);
             }
         }
     }
@@ -143,15 +143,15 @@ final class Deduplicator {
      * Returns the change that records a write's outcome. It is logged with the write's effect, or alone for a rejected
      * write.
      */
-    Change recordOutcome(WriteAttempt attempt, WriteName name, PendingWrite write, long logTimeMillis) {
-        IdempotencyRecord outcome = IdempotencyRecords.outcome(name, write);
-        return switch (name) {
+    Change recordOutcome(WriteAttempt attempt, WriteName writeId, PendingWrite write, long logTimeMillis) {
+        IdempotencyRecord outcome = IdempotencyRecords.outcome(writeId, write);
+        return switch (writeId) {
             case IdempotencyKey key -> records.store(key, outcome, write.revision, logTimeMillis);
             case SessionSequence sequence ->
                 sessions.renew(
                         attempt.origin.user(),
                         sequence,
-                        storedRecord(attempt, name).orElseThrow(),
+                        storedRecord(attempt, writeId).orElseThrow(),
                         outcome,
                         write.revision,
                         logTimeMillis);

@@ -63,7 +63,7 @@ public final class ExpirySweeper {
         for (Change change : entry.changes()) {
             switch (change) {
                 case Change.Put put -> expires(put.record());
-                case Change.RecordOutcome remember -> expires(remember.record());
+                case Change.RecordOutcome recorded -> expires(recorded.record());
                 case Change.RenewSession renew -> expires(renew.record());
                 default -> {}
             }
@@ -124,7 +124,7 @@ public final class ExpirySweeper {
         for (Expiries.Due due : expiries.due()) {
             if (logTimeMillis < keepsSlotsUntilMillis
                     && due.space() == Space.IDEMPOTENCY
-                    && IdempotencyIds.isOfSlot(due.key())) {
+                    && IdempotencyIds.isSlotId(due.key())) {
                 slots.add(due.key());
             } else {
                 batch.expired(due, events.get());

@@ -80,7 +80,7 @@ final class Feeds {
     }
 
     private void confirm(Origin origin, long deadlineNanos, FeedOutcome outcome) {
-        lease.confirm(new Lease.Claim(
+        lease.confirm(new Lease.PendingResponse(
                 origin,
                 context.nanos(),
                 deadlineNanos,

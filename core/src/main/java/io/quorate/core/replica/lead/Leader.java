@@ -47,7 +47,7 @@ import java.util.List;
  */
 public final class Leader {
     /** A learner within this many entries of the end of the log can be promoted. */
-    private static final long CLOSE_ENTRIES = 256;
+    private static final long MAX_PROMOTION_LAG = 256;
 
     private final Replica replica;
     private final WorkerContext context;
@@ -224,7 +224,7 @@ public final class Leader {
             case Replication.Mismatch mismatch -> replicator.mismatch(progress, mismatch.hint());
             case Replication.NoReplica _ -> progress.backOff();
             case Replication.LeaseGranted granted -> lease.granted(progress, granted.sentNanos());
-            case Replication.SnapshotAck taken -> replicator.chunkAcknowledged(progress, taken);
+            case Replication.SnapshotAck ack -> replicator.chunkAcknowledged(progress, ack);
             case Replication.Traced traced -> tracer.traced(progress, traced);
             case Replication.Deposed _, Replication.ChecksumReply _ -> {}
         }
@@ -279,7 +279,7 @@ public final class Leader {
     public List<PartitionReport.PeerProgress> peers() {
         long last = replica.log().last().index();
         return term.peers().stream()
-                .map(progress -> progress.report(last, CLOSE_ENTRIES))
+                .map(progress -> progress.report(last, MAX_PROMOTION_LAG))
                 .toList();
     }
 }

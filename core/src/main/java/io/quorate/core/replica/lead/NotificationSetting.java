@@ -32,7 +32,7 @@ final class NotificationSetting {
         this.batch = batch;
     }
 
-    /** Returns the setting. If it must be loaded first, the view has a miss and the result means nothing. */
+    /** Returns the setting. If it must be loaded first, the view has a miss and the result is invalid. */
     KeyspaceEvents read(RunView view) {
         if (current == null) {
             Optional<Record> stored = view.read(Space.IDEMPOTENCY, IdempotencyIds.NOTIFICATIONS);

@@ -53,7 +53,7 @@ final class PendingRejections {
     }
 
     private void confirm(Rejection rejection) {
-        lease.confirm(new Lease.Claim(
+        lease.confirm(new Lease.PendingResponse(
                 rejection.origin(),
                 rejection.foundNanos(),
                 rejection.deadlineNanos(),

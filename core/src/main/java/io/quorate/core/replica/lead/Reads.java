@@ -88,7 +88,7 @@ final class Reads {
         Optional<Record> expiring = value.filter(
                 record -> record.expiresMillis() != Record.NEVER && record.expiredAt(batch.logTimeMillis()));
         if (expiring.isEmpty()) {
-            claim(read, value, applied);
+            confirmAndRespond(read, value, applied);
         } else if (context.rules.waitsForLogTime()) {
             atLogTime(new AtLogTime(
                     batch.advanceTimeTo(expiring.get().expiresMillis()),
@@ -97,12 +97,12 @@ final class Reads {
                     () -> lookUp(read),
                     detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
         } else {
-            claim(read, Optional.empty(), applied);
+            confirmAndRespond(read, Optional.empty(), applied);
         }
     }
 
-    private void claim(PendingRead read, Optional<Record> value, LogPosition applied) {
-        lease.confirm(new Lease.Claim(
+    private void confirmAndRespond(PendingRead read, Optional<Record> value, LogPosition applied) {
+        lease.confirm(new Lease.PendingResponse(
                 read.origin(),
                 read.arrivedNanos(),
                 read.deadlineNanos(),

@@ -171,7 +171,7 @@ final class RunLog {
         Command write = used.write(Condition.ALWAYS);
         boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
         Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
-        Change change = batch.evaluation().of(write, before) instanceof Evaluation.Verdict.Store store
+        Change change = batch.evaluation().of(write, before) instanceof Evaluation.Result.Store store
                 ? new Change.Put(write.key(), store.record())
                 : new Change.Delete(write.key());
         if (used.changesCollection()) {

@@ -137,7 +137,7 @@ final class RunView implements PartitionView {
         return now.flatMap(RedisEnvironment.Stored::record);
     }
 
-    /** Adds a key that a later unit declares to the next load, unless it is at hand. */
+    /** Adds a key that a later unit declares to the next load, unless it is in memory. */
     void prefetch(Bytes key) {
         StoreKey at = new StoreKey(Space.KEYS, key);
         if (misses.size() < Budget.MAX_KEYS
@@ -226,8 +226,8 @@ final class RunView implements PartitionView {
         }
     }
 
-    /** Forgets the loaded records, because the request waits without a load that keeps later changes in memory. */
-    void forget() {
+    /** Discards the loaded records, because the request waits without a load that keeps later changes in memory. */
+    void discardLoaded() {
         stored.clear();
         pages.clear();
     }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * unit of a request ever waits, for the store or for the {@link ScriptScheduler}. If a later one would have to, the request
  * ends before it, and the gateway sends the remaining units again.
  *
- * <p>A request that is in the log is answered once it is committed. Any other is a read: it waits for the entries that it
+ * <p>A request that is logged gets its reply once committed. Any other is a read: it waits for the entries that it
  * has seen, and for the lease.
  */
 final class Runs {
@@ -174,7 +174,7 @@ final class Runs {
 
     private Interpreter.Scope scope(Origin origin, RunRequest request, Map<Bytes, ScriptEngine.Program> programs) {
         return new Interpreter.Scope(
-                origin.user(), context.redis.permissions(origin.user()), programs, key -> isHere(request, key));
+                origin.user(), context.redis.permissions(origin.user()), programs, key -> isInPartition(request, key));
     }
 
     private Keyspace keyspace(RunRequest request, KeyspaceEvents events, RunView view) {
@@ -188,10 +188,11 @@ final class Runs {
         Keyspace discarded = keyspace(request, KeyspaceEvents.NONE, view);
         Reply reply = new Interpreter(discarded, scope(origin, request, Map.of()))
                 .run(request.units().getFirst());
-        return !BlockingCommand.isNothing(reply) || discarded.collectionPages().hasMissed();
+        return !BlockingCommand.isNullReply(reply)
+                || discarded.collectionPages().hasMissed();
     }
 
-    private boolean isHere(RunRequest request, Bytes key) {
+    private boolean isInPartition(RunRequest request, Bytes key) {
         if (partitioning == null) {
             partitioning = new Partitioning(request.partitions());
         }
@@ -208,10 +209,10 @@ final class Runs {
             reject(run.origin, rejection.get().problem(), rejection.get().detail());
             release(run);
         } else if (exclusive != null && exclusive != run && run.request.writes()) {
-            run.view.forget();
+            run.view.discardLoaded();
             held.add(run);
         } else if (exclusive != run && context.scripts.isBusy() && mayBeLong(run.request)) {
-            run.view.forget();
+            run.view.discardLoaded();
             context.scripts.await(() -> start(run));
         } else {
             evaluate(run);
@@ -244,7 +245,7 @@ final class Runs {
             return;
         }
         log.finish();
-        if (run.waiter != null && BlockingCommand.isNothing(log.replies().getFirst())) {
+        if (run.waiter != null && BlockingCommand.isNullReply(log.replies().getFirst())) {
             run.resolved = run.resolved == null ? run.request.command() : run.resolved;
             waiters.sleep(run.waiter, run.resolved);
         } else if (run.waiter != null) {
@@ -275,10 +276,10 @@ final class Runs {
         Keyspace keyspace = keyspace(request, events, run.view);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
         Reply reply = interpreter.run(log.next());
-        if (run.waiter != null && BlockingCommand.isNothing(reply)) {
+        if (run.waiter != null && BlockingCommand.isNullReply(reply)) {
             run.resolved = run.waiter.command.withResolvedIds(keyspace);
         }
-        keyspace.announceOverwritten(run.view::isExpired);
+        keyspace.notifyOverwrittenExpired(run.view::isExpired);
         keyspace.releasePages(run.view::replaced);
         if (keyspace.hasRevealedRevision()) {
             batch.revealRevisions();
@@ -342,13 +343,13 @@ final class Runs {
                 : Math.max(term.configuration().writeQuorum(), term.acknowledgements(log.lastIndex()));
         RunOutcome done = run.waiter != null
                         && run.resolved != null
-                        && BlockingCommand.isNothing(log.replies().getFirst())
+                        && BlockingCommand.isNullReply(log.replies().getFirst())
                 ? new RunOutcome.Blocked(run.waiter.ticket, run.resolved, run.request.isRetry())
                 : new RunOutcome.Done(log.replies(), acks, log.publishedIndex(), run.request.isRetry());
         if (log.lastIndex() > 0) {
             respond(run.origin, done);
         } else {
-            lease.confirm(new Lease.Claim(
+            lease.confirm(new Lease.PendingResponse(
                     run.origin,
                     evaluated.evaluatedNanos(),
                     run.deadlineNanos,
@@ -357,7 +358,7 @@ final class Runs {
         }
     }
 
-    /** Sends the logged requests back to their gateways, which find out from the next leader what became of them. */
+    /** Sends the logged requests back to their gateways, which get their outcomes from the next leader. */
     void stepDown() {
         for (Evaluated each : uncommitted) {
             if (each.log().lastIndex() > 0) {

@@ -78,7 +78,7 @@ final class Scans {
                     () -> readPage(scan),
                     detail -> reject(scan, detail)));
         } else {
-            lease.confirm(new Lease.Claim(
+            lease.confirm(new Lease.PendingResponse(
                     scan.origin(),
                     scan.arrivedNanos(),
                     scan.deadlineNanos(),

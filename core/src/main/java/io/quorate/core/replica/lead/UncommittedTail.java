@@ -36,8 +36,8 @@ final class UncommittedTail {
             case Change.PutPage put -> put(Space.PAGES, put.key(), index, Optional.of(put.record()));
             case Change.DeletePage delete -> put(Space.PAGES, delete.key(), index, Optional.empty());
             case Change.Expire expire -> put(expire.space(), expire.key(), index, Optional.empty());
-            case Change.RecordOutcome remember ->
-                put(Space.IDEMPOTENCY, remember.id(), index, Optional.of(remember.record()));
+            case Change.RecordOutcome recorded ->
+                put(Space.IDEMPOTENCY, recorded.id(), index, Optional.of(recorded.record()));
             case Change.RenewSession renew -> put(Space.IDEMPOTENCY, renew.id(), index, Optional.of(renew.record()));
             case Change.Clear(KeyRanges cleared) -> {
                 keys.keySet().removeIf(cleared::contains);
@@ -70,7 +70,7 @@ final class UncommittedTail {
                 case Change.PutPage put -> remove(Space.PAGES, put.key(), entry.index());
                 case Change.DeletePage delete -> remove(Space.PAGES, delete.key(), entry.index());
                 case Change.Expire expire -> remove(expire.space(), expire.key(), entry.index());
-                case Change.RecordOutcome remember -> remove(Space.IDEMPOTENCY, remember.id(), entry.index());
+                case Change.RecordOutcome recorded -> remove(Space.IDEMPOTENCY, recorded.id(), entry.index());
                 case Change.RenewSession renew -> remove(Space.IDEMPOTENCY, renew.id(), entry.index());
                 case Change.Clear _ -> clears.removeFirst();
                 case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}

@@ -258,7 +258,7 @@ final class Waiters {
         context.touch(replica.partition);
     }
 
-    /** Wakes the waiters for which there is something to take, and starts the attempts whose turn it is. */
+    /** Wakes the waiters whose keys are ready, and starts the attempts whose turn it is. */
     void serve() {
         for (int visits = 0; !due.isEmpty(); visits++) {
             if (visits == MAX_VISITS) {
@@ -294,7 +294,7 @@ final class Waiters {
                     },
                     () -> {
                         queue.isLoading = false;
-                        dismiss(List.copyOf(queue.sleeping));
+                        removeAndWake(List.copyOf(queue.sleeping));
                         invalidate(queue);
                     });
         } else {
@@ -351,8 +351,8 @@ final class Waiters {
         replica.responder().respond(waiter.client, new ClientReply.Ran(new RunOutcome.Woken()));
     }
 
-    /** Drops waiters. Those that are still there come back with their tickets. */
-    private void dismiss(List<Waiter> dropped) {
+    /** Drops waiters. Those whose clients are still connected retry with their tickets. */
+    private void removeAndWake(List<Waiter> dropped) {
         dropped.forEach(this::remove);
         dropped.forEach(this::wake);
     }
@@ -362,7 +362,7 @@ final class Waiters {
         while (!timedClaims.isEmpty() && timedClaims.getFirst().claimEndsNanos <= now) {
             // The worker may be dead or paused, and each of its other waiters would delay the queue as long again.
             Origin late = timedClaims.getFirst().client;
-            dismiss(waiters.values().stream()
+            removeAndWake(waiters.values().stream()
                     .filter(waiter ->
                             waiter.held == null && worker(waiter.client).equals(worker(late)))
                     .toList());

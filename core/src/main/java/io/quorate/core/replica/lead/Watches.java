@@ -98,7 +98,7 @@ final class Watches {
 
     /** Rejects a position that is not in this log, after confirming leadership: a newer leader might have it. */
     private void unknown(Origin origin, Revision after, long deadlineNanos) {
-        lease.confirm(new Lease.Claim(
+        lease.confirm(new Lease.PendingResponse(
                 origin,
                 context.nanos(),
                 deadlineNanos,
@@ -271,7 +271,7 @@ final class Watches {
     /** Responds with no changes, after confirming leadership. */
     private void respondUnchanged(Waiting watch) {
         Revision examined = revisionAt(watch.examinedIndex());
-        lease.confirm(new Lease.Claim(
+        lease.confirm(new Lease.PendingResponse(
                 watch.origin(),
                 context.nanos(),
                 context.nanos() + CONFIRM_NANOS,

@@ -29,7 +29,7 @@ final class WriteLimits {
 
     /** Returns the rejection, or empty if the write is admitted. */
     Optional<Outcome> rejection(WriteRequest request, long deadlineNanos) {
-        boolean addsData = (context.diskIsLow() || context.memoryIsShort()) && !addsNoData(request);
+        boolean addsData = (context.diskIsLow() || context.memoryIsLow()) && !addsNoData(request);
         if (addsData && context.diskIsLow()) {
             return Optional.of(diskFull());
         }
@@ -58,7 +58,7 @@ final class WriteLimits {
                                     replica.partition,
                                     Responder.SEE_STATUS));
         }
-        if (context.memoryIsShort() && addsData) {
+        if (context.memoryIsLow() && addsData) {
             return notApplied(
                     Problem.OVERLOADED,
                     "worker %s is short of memory until it has flushed to its store".formatted(context.self.worker()));

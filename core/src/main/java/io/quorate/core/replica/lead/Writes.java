@@ -181,9 +181,9 @@ final class Writes {
         Revision revision = batch.revision();
         batch.add(
                 switch (batch.evaluation().of(command, Optional.empty())) {
-                    case Evaluation.Verdict.Store store -> new Change.Put(command.key(), store.record());
-                    case Evaluation.Verdict.Remove _ -> new Change.Delete(command.key());
-                    case Evaluation.Verdict.Read _, Evaluation.Verdict.Reject _ ->
+                    case Evaluation.Result.Store store -> new Change.Put(command.key(), store.record());
+                    case Evaluation.Result.Remove _ -> new Change.Delete(command.key());
+                    case Evaluation.Result.Read _, Evaluation.Result.Reject _ ->
                         throw new IllegalStateException("a blind write cannot be rejected");
                 });
         PendingWrite write = new PendingWrite(attempt.origin, revision);
@@ -273,13 +273,14 @@ final class Writes {
         for (Change change : changes.isEmpty() ? List.of(new Change.Time()) : changes) {
             batch.add(change);
             dropReplacedPages(attempt, change);
-            if (context.rules.mayCloseBetween()) {
+            if (context.rules.maySplitWrite()) {
                 batch.close();
             }
         }
         attempt.request
                 .name()
-                .ifPresent(name -> batch.add(deduplicator.recordOutcome(attempt, name, write, batch.logTimeMillis())));
+                .ifPresent(writeId ->
+                        batch.add(deduplicator.recordOutcome(attempt, writeId, write, batch.logTimeMillis())));
         inLog(write);
     }
 
@@ -296,11 +297,11 @@ final class Writes {
     }
 
     private void rejected(WriteAttempt attempt, Outcome outcome) {
-        Optional<WriteName> name = attempt.request.name();
-        if (name.isPresent()) {
-            batch.makeRoomFor(List.of(attempt.request.key()), name.map(IdempotencyIds::of));
+        Optional<WriteName> writeId = attempt.request.name();
+        if (writeId.isPresent()) {
+            batch.makeRoomFor(List.of(attempt.request.key()), writeId.map(IdempotencyIds::of));
             PendingWrite write = PendingWrite.rejected(attempt.origin, batch.revision(), outcome);
-            batch.add(deduplicator.recordOutcome(attempt, name.get(), write, batch.logTimeMillis()));
+            batch.add(deduplicator.recordOutcome(attempt, writeId.get(), write, batch.logTimeMillis()));
             inLog(write);
         } else {
             reject(attempt, outcome);

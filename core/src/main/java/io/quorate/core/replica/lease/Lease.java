@@ -29,10 +29,10 @@ public final class Lease {
      * @param sinceNanos a quorum must have confirmed the leader at or after this time
      * @param reject rejects the request with a reason
      */
-    public record Claim(
+    public record PendingResponse(
             Origin origin, long sinceNanos, long deadlineNanos, Runnable respond, Consumer<String> reject) {}
 
-    private record Waiting(Claim claim, long queuedNanos) {}
+    private record Waiting(PendingResponse response, long queuedNanos) {}
 
     private final Replica replica;
     private final WorkerContext context;
@@ -51,12 +51,12 @@ public final class Lease {
         return waiting.size();
     }
 
-    /** Runs the claim's response as soon as leadership is confirmed. */
-    public void confirm(Claim claim) {
-        if (confirmedAt() >= claim.sinceNanos() || holds()) {
-            claim.respond().run();
+    /** Sends the response as soon as leadership is confirmed. */
+    public void confirm(PendingResponse response) {
+        if (confirmedAt() >= response.sinceNanos() || holds()) {
+            response.respond().run();
         } else {
-            waiting.addLast(new Waiting(claim, context.nanos()));
+            waiting.addLast(new Waiting(response, context.nanos()));
             context.waiting.set(replica.partition);
             request();
             context.wakeBy(context.nanos() + context.settings.resendNanos());
@@ -73,7 +73,7 @@ public final class Lease {
     }
 
     private long confirmedAt() {
-        forgetAfterClockStep();
+        invalidateAfterClockStep();
         return confirmedAt(context.nanos());
     }
 
@@ -82,10 +82,10 @@ public final class Lease {
     }
 
     /**
-     * Voids all grants after a clock step. A suspended machine's monotonic clock stops, while its peers' promises
+     * Invalidates all grants after a clock step. A suspended machine's monotonic clock stops, while its peers' promises
      * expire.
      */
-    private void forgetAfterClockStep() {
+    private void invalidateAfterClockStep() {
         if (steps.stepped(context.now())) {
             term.members().forEach(progress -> progress.grantedNanos = Rules.NEVER);
         }
@@ -107,10 +107,10 @@ public final class Lease {
         for (Progress progress : term.members()) {
             boolean oldEnough =
                     progress.leaseSentNanos == Rules.NEVER || now - progress.leaseSentNanos >= minIntervalNanos;
-            boolean predatesClaim = !waiting.isEmpty()
-                    && progress.leaseSentNanos < waiting.getLast().claim().sinceNanos();
+            boolean predatesResponse = !waiting.isEmpty()
+                    && progress.leaseSentNanos < waiting.getLast().response().sinceNanos();
             boolean replied = progress.grantedNanos >= progress.leaseSentNanos;
-            if (oldEnough || (predatesClaim && replied)) {
+            if (oldEnough || (predatesResponse && replied)) {
                 progress.leaseSentNanos = now;
                 context.emit(new Effect.SendRequest(
                         progress.member.worker(),
@@ -120,7 +120,7 @@ public final class Lease {
     }
 
     public void granted(Progress progress, long sentNanos) {
-        forgetAfterClockStep();
+        invalidateAfterClockStep();
         if (sentNanos > context.nanos() || sentNanos < steps.lastNanos()) {
             return;
         }
@@ -130,15 +130,15 @@ public final class Lease {
 
     private void serve() {
         long confirmed = confirmedAt();
-        while (!waiting.isEmpty() && waiting.getFirst().claim().sinceNanos() <= confirmed) {
-            waiting.removeFirst().claim().respond().run();
+        while (!waiting.isEmpty() && waiting.getFirst().response().sinceNanos() <= confirmed) {
+            waiting.removeFirst().response().respond().run();
         }
         if (!waiting.isEmpty()) {
             request();
         }
     }
 
-    /** Resends lease requests and rejects overdue claims. */
+    /** Resends lease requests and rejects the requests that have timed out. */
     public void tick() {
         if (!waiting.isEmpty()) {
             rejectOverdue();
@@ -151,22 +151,22 @@ public final class Lease {
 
     private void rejectOverdue() {
         List<Waiting> late = waiting.stream()
-                .filter(each -> each.claim().deadlineNanos() <= context.nanos())
+                .filter(each -> each.response().deadlineNanos() <= context.nanos())
                 .toList();
         waiting.removeAll(late);
-        late.forEach(each -> each.claim()
+        late.forEach(each -> each.response()
                 .reject()
                 .accept("the leader could not confirm with a quorum that it still leads partition " + replica.partition
                         + Responder.SEE_STATUS));
     }
 
-    /** Returns when the oldest claim was queued; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns when the oldest response was queued; {@link Long#MAX_VALUE} if there is none. */
     public long waitingSinceNanos() {
         return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().queuedNanos();
     }
 
     public void stepDown() {
-        waiting.forEach(each -> replica.responder().notLeader(each.claim().origin(), replica.term()));
+        waiting.forEach(each -> replica.responder().notLeader(each.response().origin(), replica.term()));
         waiting.clear();
     }
 }

@@ -122,7 +122,7 @@ public interface Rules {
     }
 
     /** Whether the changes of one write may span entries. A failover could then commit only some of them. */
-    default boolean mayCloseBetween() {
+    default boolean maySplitWrite() {
         return false;
     }
 
@@ -195,8 +195,8 @@ public interface Rules {
      * Whether a gateway accepts the reply to a Redis request. A first attempt may have stopped or changed nothing where a
      * retry continues.
      */
-    default boolean isFinalReply(boolean answersRetry, boolean wasRetried) {
-        return answersRetry || !wasRetried;
+    default boolean isFinalReply(boolean isReplyToRetry, boolean wasRetried) {
+        return isReplyToRetry || !wasRetried;
     }
 
     /** Whether a write other than a Redis command drops the pages that its key had. A new TTL keeps the collection. */

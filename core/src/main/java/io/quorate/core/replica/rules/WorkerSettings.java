@@ -10,7 +10,7 @@ import io.quorate.core.cluster.Now;
  * @param driftPerMille ρ, the maximum drift between two monotonic clocks
  * @param stallNanos after this long without a quorum, a leader reports a stall and rejects writes
  * @param resendNanos the initial resend timeout
- * @param commitNoticeNanos the delay before an empty append carries the commit index
+ * @param commitUpdateDelayNanos the delay before an empty append carries the commit index
  * @param retainedBytes applied entries retained per replica for lagging followers
  * @param transferBytes entries pinned per worker for peers that receive a snapshot or lag
  * @param appendBytes entries per message; a single entry may be larger
@@ -29,7 +29,7 @@ public record WorkerSettings(
         int driftPerMille,
         long stallNanos,
         long resendNanos,
-        long commitNoticeNanos,
+        long commitUpdateDelayNanos,
         long retainedBytes,
         long transferBytes,
         long appendBytes,
@@ -74,7 +74,7 @@ public record WorkerSettings(
                 driftPerMille,
                 stallNanos,
                 resendNanos,
-                commitNoticeNanos,
+                commitUpdateDelayNanos,
                 retainedBytes,
                 (long) (share * transferBytes),
                 appendBytes,

@@ -84,7 +84,7 @@ public final class LogClock {
     }
 
     /** The log time that the leader sends with an append; empty while a node of the cluster cannot read it. */
-    public OptionalLong announced() {
+    public OptionalLong timeForAppend() {
         return offsetsSupported() ? OptionalLong.of(next()) : OptionalLong.empty();
     }
 

@@ -20,7 +20,7 @@ public final class MessageRing {
     /** The memory that a message needs besides its channel and payload. */
     private static final int OVERHEAD_BYTES = 192;
 
-    /** The memory that the rings of a worker share. The largest gives way, so a busy partition spares the quiet ones. */
+    /** The memory that the rings of a worker share. The largest is trimmed first, to protect less active partitions. */
     public static final class Pool {
         /** Each eviction frees the limit divided by this, so that the largest ring is seldom searched for. */
         private static final int EVICTION_DIVISOR = 64;

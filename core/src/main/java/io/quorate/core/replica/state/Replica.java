@@ -124,7 +124,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return installing;
     }
 
-    /** Whether part of the stored state is unreadable. */
+    /** Whether part of the stored state is corrupt. */
     public boolean isDamaged() {
         return damaged;
     }
@@ -259,7 +259,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
     }
 
     /** Cancels the replica's requests and store work, because it is being dropped. */
-    public void retire() {
+    public void close() {
         orphans.skippedThrough(Long.MAX_VALUE);
         messages.reset(commitIndex, context.nanos());
         storeReads.drop();

@@ -43,9 +43,9 @@ public final class WorkerContext {
     /** The level of memory backpressure. */
     public enum MemoryHeadroom {
         /** The worker accepts everything. */
-        ENOUGH,
+        SUFFICIENT,
         /** The worker accepts entries of other leaders, but no client writes. */
-        LITTLE,
+        LOW,
         /** The worker accepts neither. */
         NONE
     }
@@ -98,7 +98,7 @@ public final class WorkerContext {
     private long retainedBytes;
     private boolean diskLow;
     private boolean logFull;
-    private MemoryHeadroom headroom = MemoryHeadroom.ENOUGH;
+    private MemoryHeadroom headroom = MemoryHeadroom.SUFFICIENT;
     private int level = FeatureLevel.FIRST;
     private final SteadyClock steady = new SteadyClock();
     private long installs;
@@ -249,8 +249,8 @@ public final class WorkerContext {
     }
 
     /** Whether client writes would need the memory that is reserved for other leaders' entries. */
-    public boolean memoryIsShort() {
-        return headroom != MemoryHeadroom.ENOUGH;
+    public boolean memoryIsLow() {
+        return headroom != MemoryHeadroom.SUFFICIENT;
     }
 
     /** Whether appends from other leaders are dropped because the disk is behind or memory is exhausted. */

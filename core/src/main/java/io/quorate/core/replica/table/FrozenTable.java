@@ -12,10 +12,10 @@ import java.util.Optional;
 
 /** An immutable memtable that is flushed to the store and then serves as a read cache. Thread-safe. */
 public final class FrozenTable {
-    private final MemTable layer;
+    private final MemTable memTable;
 
-    FrozenTable(MemTable layer) {
-        this.layer = layer;
+    FrozenTable(MemTable memTable) {
+        this.memTable = memTable;
     }
 
     public static FrozenTable empty() {
@@ -24,7 +24,7 @@ public final class FrozenTable {
 
     /** The client keys that the store must remove before it writes the changes. */
     public KeyRanges cleared() {
-        return layer.cleared();
+        return memTable.cleared();
     }
 
     /** The changes, sorted by space and key, each key once. The pages of a dropped collection are left out. */
@@ -32,7 +32,8 @@ public final class FrozenTable {
         List<StoredChange> changes = new ArrayList<>();
         for (Space space : Space.values()) {
             int from = changes.size();
-            layer.forEach(space, _ -> true, (key, state) -> changes.add(new StoredChange(space, key, record(state))));
+            memTable.forEach(
+                    space, _ -> true, (key, state) -> changes.add(new StoredChange(space, key, record(state))));
             changes.subList(from, changes.size()).sort(Comparator.comparing(StoredChange::key));
         }
         return withoutDroppedPages(changes);
@@ -57,11 +58,11 @@ public final class FrozenTable {
         };
     }
 
-    MemTable layer() {
-        return layer;
+    MemTable memTable() {
+        return memTable;
     }
 
     long bytes() {
-        return layer.bytes();
+        return memTable.bytes();
     }
 }

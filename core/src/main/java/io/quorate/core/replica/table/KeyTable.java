@@ -120,7 +120,7 @@ public final class KeyTable {
 
     private static @Nullable Lookup inNewest(Deque<FrozenTable> tables, Space space, Bytes key) {
         for (FrozenTable table : tables) {
-            Lookup known = table.layer().get(space, key);
+            Lookup known = table.memTable().get(space, key);
             if (known != null) {
                 return known;
             }
@@ -148,9 +148,9 @@ public final class KeyTable {
                 active.put(Space.PAGES, put.key(), put.record(), writer, bytes);
             }
             case Change.DeletePage delete -> active.remove(Space.PAGES, delete.key(), bytes);
-            case Change.RecordOutcome remember -> {
+            case Change.RecordOutcome recorded -> {
                 idempotencyRecords++;
-                active.put(Space.IDEMPOTENCY, remember.id(), remember.record(), writer, bytes);
+                active.put(Space.IDEMPOTENCY, recorded.id(), recorded.record(), writer, bytes);
             }
             case Change.RenewSession renew -> active.put(Space.IDEMPOTENCY, renew.id(), renew.record(), writer, bytes);
             case Change.Expire expire -> {
@@ -181,7 +181,7 @@ public final class KeyTable {
         if (table == initialFlush) {
             initialFlush = null;
         }
-        if (frozen.remove(table) && !table.layer().isEmpty()) {
+        if (frozen.remove(table) && !table.memTable().isEmpty()) {
             cached.addFirst(table);
             while (cached.size() > MAX_CACHED_TABLES) {
                 cached.removeLast();

@@ -23,21 +23,21 @@ final class MemTable {
     private static final ByteBuffer NO_RECORD = ByteBuffer.allocate(0);
 
     private final long seed;
-    private final StateTable idempotencyRecords;
-    private StateTable keys;
-    private StateTable pages;
+    private final ArenaHashTable idempotencyRecords;
+    private ArenaHashTable keys;
+    private ArenaHashTable pages;
     private KeyRanges cleared = KeyRanges.NONE;
     private long bytes;
 
     /** @param seed see {@link Bytes#hash(long)} */
     MemTable(long seed) {
         this.seed = seed;
-        this.keys = new StateTable(seed);
-        this.pages = new StateTable(seed);
-        this.idempotencyRecords = new StateTable(seed);
+        this.keys = new ArenaHashTable(seed);
+        this.pages = new ArenaHashTable(seed);
+        this.idempotencyRecords = new ArenaHashTable(seed);
     }
 
-    private StateTable of(Space space) {
+    private ArenaHashTable of(Space space) {
         return switch (space) {
             case KEYS -> keys;
             case PAGES -> pages;
@@ -66,7 +66,7 @@ final class MemTable {
         RecordCodecV1.write(writer, record);
         boolean hasGrown = of(space).put(key, writer.asBuffer());
         // A slot record is overwritten by every Redis write, and counting it each time would cause needless flushes.
-        bytes += hasGrown || space.isClientData() || !IdempotencyIds.isOfSlot(key) ? sizeBytes : 0;
+        bytes += hasGrown || space.isClientData() || !IdempotencyIds.isSlotId(key) ? sizeBytes : 0;
     }
 
     void remove(Space space, Bytes key, long sizeBytes) {
@@ -104,12 +104,12 @@ final class MemTable {
         return copy;
     }
 
-    private StateTable without(StateTable table, KeyRanges ranges) {
-        return ranges.equals(KeyRanges.ALL) ? new StateTable(seed) : copyOf(table, key -> !ranges.contains(key));
+    private ArenaHashTable without(ArenaHashTable table, KeyRanges ranges) {
+        return ranges.equals(KeyRanges.ALL) ? new ArenaHashTable(seed) : copyOf(table, key -> !ranges.contains(key));
     }
 
-    private StateTable copyOf(StateTable table, Predicate<Bytes> wanted) {
-        StateTable copy = new StateTable(seed);
+    private ArenaHashTable copyOf(ArenaHashTable table, Predicate<Bytes> wanted) {
+        ArenaHashTable copy = new ArenaHashTable(seed);
         table.forEach((key, state) -> {
             if (wanted.test(key)) {
                 copy.put(key, state);

@@ -31,7 +31,7 @@ public final class MemoryRange {
 
     private final long logTimeMillis;
     /** The memtables, oldest first. */
-    private final List<MemTable> layers;
+    private final List<MemTable> memTables;
 
     /** The keys whose records in the store are obsolete. */
     private final KeyRanges hidden;
@@ -43,9 +43,9 @@ public final class MemoryRange {
      */
     MemoryRange(long logTimeMillis, MemTable active, List<FrozenTable> frozen, boolean hidesStore) {
         this.logTimeMillis = logTimeMillis;
-        this.layers = Stream.concat(frozen.stream().map(FrozenTable::layer), Stream.of(active))
+        this.memTables = Stream.concat(frozen.stream().map(FrozenTable::memTable), Stream.of(active))
                 .toList();
-        this.hidden = layers.stream()
+        this.hidden = memTables.stream()
                 .map(MemTable::cleared)
                 .reduce(hidesStore ? KeyRanges.ALL : KeyRanges.NONE, KeyRanges::union);
     }
@@ -97,9 +97,9 @@ public final class MemoryRange {
 
     private NavigableMap<Bytes, Lookup> memory(ScanRequest request) {
         NavigableMap<Bytes, Lookup> known = new TreeMap<>();
-        for (MemTable layer : layers) {
-            known.keySet().removeIf(layer.cleared()::contains);
-            layer.forEach(Space.KEYS, key -> isWanted(request, key), known::put);
+        for (MemTable memTable : memTables) {
+            known.keySet().removeIf(memTable.cleared()::contains);
+            memTable.forEach(Space.KEYS, key -> isWanted(request, key), known::put);
         }
         return known;
     }

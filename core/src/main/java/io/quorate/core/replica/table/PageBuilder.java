@@ -80,8 +80,8 @@ final class PageBuilder {
     }
 
     private static Record withoutValue(Record record) {
-        Value nothing = new Value(Bytes.EMPTY, "", record.value().form());
-        return new Record(nothing, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+        Value emptyValue = new Value(Bytes.EMPTY, "", record.value().form());
+        return new Record(emptyValue, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
     }
 
     ScannedPage build(Optional<Bytes> next) {

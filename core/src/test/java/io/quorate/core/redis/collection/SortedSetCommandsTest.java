@@ -41,13 +41,16 @@ class SortedSetCommandsTest {
     @Test
     void theStoredFormOfAScoreNeverChanges() {
         assertThat(HexFormat.of()
-                        .formatHex(
-                                new ScoredSet.Entry(Bytes.utf8("m"), 1.5).key().toArray()))
+                        .formatHex(new StoredSortedSet.Entry(Bytes.utf8("m"), 1.5)
+                                .key()
+                                .toArray()))
                 .isEqualTo("bff80000000000006d");
         assertThat(HexFormat.of()
-                        .formatHex(new ScoredSet.Entry(Bytes.EMPTY, -1.5).key().toArray()))
+                        .formatHex(new StoredSortedSet.Entry(Bytes.EMPTY, -1.5)
+                                .key()
+                                .toArray()))
                 .isEqualTo("4007ffffffffffff");
-        assertThat(ScoredSet.decode(Bytes.wrap(HexFormat.of().parseHex("3ff8"))))
+        assertThat(StoredSortedSet.decode(Bytes.wrap(HexFormat.of().parseHex("3ff8"))))
                 .isEqualTo(1.5);
     }
 

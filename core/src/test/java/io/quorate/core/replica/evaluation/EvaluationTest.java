@@ -53,13 +53,13 @@ final class EvaluationTest {
         return new Record(value, NEXT, LOG_TIME, expiresMillis, "");
     }
 
-    private static Evaluation.Verdict stored(Record record) {
-        return new Evaluation.Verdict.Store(record, Optional.empty());
+    private static Evaluation.Result stored(Record record) {
+        return new Evaluation.Result.Store(record, Optional.empty());
     }
 
-    private static Evaluation.Verdict failed(Optional<Record> current) {
+    private static Evaluation.Result failed(Optional<Record> current) {
         Revision revision = current.map(Record::revision).orElse(Revision.NONE);
-        return new Evaluation.Verdict.Reject(new Outcome.ConditionFailed(revision));
+        return new Evaluation.Result.Reject(new Outcome.ConditionFailed(revision));
     }
 
     static Stream<Arguments> conditionsAndStates() {
@@ -71,37 +71,37 @@ final class EvaluationTest {
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
     void aPutReplacesTheRecordIfItsConditionHolds(Condition condition, Optional<Record> current) {
-        var verdict = evaluation.of(new Command.Put(KEY, NEW, condition, Lifetime.FOREVER), current);
+        var result = evaluation.of(new Command.Put(KEY, NEW, condition, Lifetime.FOREVER), current);
 
-        assertThat(verdict).isEqualTo(condition.holds(current) ? stored(written(NEW, Record.NEVER)) : failed(current));
+        assertThat(result).isEqualTo(condition.holds(current) ? stored(written(NEW, Record.NEVER)) : failed(current));
     }
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
     void aDeleteSucceedsEvenForAMissingKeyIfItsConditionHolds(Condition condition, Optional<Record> current) {
-        var verdict = evaluation.of(new Command.Delete(KEY, condition), current);
+        var result = evaluation.of(new Command.Delete(KEY, condition), current);
 
-        assertThat(verdict).isEqualTo(condition.holds(current) ? new Evaluation.Verdict.Remove() : failed(current));
+        assertThat(result).isEqualTo(condition.holds(current) ? new Evaluation.Result.Remove() : failed(current));
     }
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
     void anAddStartsFromZeroOrTheCurrentValueIfItsConditionHolds(Condition condition, Optional<Record> current) {
-        var verdict = evaluation.of(new Command.Add(KEY, 1, condition), current);
+        var result = evaluation.of(new Command.Add(KEY, 1, condition), current);
 
         String sum = current.isPresent() ? "42" : "1";
         Record record = written(Value.json(sum), current.isPresent() ? EXPIRES : Record.NEVER);
-        var stored = new Evaluation.Verdict.Store(record, Optional.of(Bytes.utf8(sum)));
-        assertThat(verdict).isEqualTo(condition.holds(current) ? stored : failed(current));
+        var stored = new Evaluation.Result.Store(record, Optional.of(Bytes.utf8(sum)));
+        assertThat(result).isEqualTo(condition.holds(current) ? stored : failed(current));
     }
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
     void changingTheTtlKeepsTheValueAndRequiresTheKeyToExist(Condition condition, Optional<Record> current) {
-        var verdict = evaluation.of(new Command.Retime(KEY, new Lifetime.For(100), condition), current);
+        var result = evaluation.of(new Command.Retime(KEY, new Lifetime.For(100), condition), current);
 
         boolean done = current.isPresent() && condition.holds(current);
-        assertThat(verdict).isEqualTo(done ? stored(written(Value.json("41"), LOG_TIME + 100)) : failed(current));
+        assertThat(result).isEqualTo(done ? stored(written(Value.json("41"), LOG_TIME + 100)) : failed(current));
     }
 
     @ParameterizedTest
@@ -109,9 +109,9 @@ final class EvaluationTest {
     void aReplicatedRecordReplacesOnlyAnOlderOne(long time, String origin, boolean newer) {
         Optional<Record> current = Optional.of(new Record(Value.json("41"), EXISTING, 1_000, EXPIRES, "m"));
 
-        var verdict = evaluation.of(new Command.Replicate(KEY, NEW, time, origin), current);
+        var result = evaluation.of(new Command.Replicate(KEY, NEW, time, origin), current);
 
-        assertThat(verdict)
+        assertThat(result)
                 .isEqualTo(newer ? stored(new Record(NEW, NEXT, time, Record.NEVER, origin)) : failed(current));
     }
 
@@ -136,7 +136,7 @@ final class EvaluationTest {
     @ValueSource(strings = {"", " 1", "1 ", "+1", "01", "-0", "1.0", "1e3", "0x1", "٣", "9223372036854775808", "abc"})
     void onlyCanonicalDecimalsAreIntegers(String text) {
         assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(existing(text))))
-                .isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
+                .isInstanceOfSatisfying(Evaluation.Result.Reject.class, EvaluationTest::isNotAnInteger);
     }
 
     @Test
@@ -145,10 +145,10 @@ final class EvaluationTest {
         Record record = new Record(bytes, EXISTING, 0, Record.NEVER, "");
 
         assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(record)))
-                .isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
+                .isInstanceOfSatisfying(Evaluation.Result.Reject.class, EvaluationTest::isNotAnInteger);
     }
 
-    private static void isNotAnInteger(Evaluation.Verdict.Reject rejection) {
+    private static void isNotAnInteger(Evaluation.Result.Reject rejection) {
         assertThat(rejection.outcome())
                 .isInstanceOfSatisfying(
                         Outcome.NotApplied.class,
@@ -168,13 +168,13 @@ final class EvaluationTest {
         "5, -5, 0"
     })
     void aSumThatOverflowsIsRejected(String before, long amount, String sum) {
-        var verdict = evaluation.of(new Command.Add(KEY, amount), Optional.of(existing(before)));
+        var result = evaluation.of(new Command.Add(KEY, amount), Optional.of(existing(before)));
 
         if (sum == null) {
-            assertThat(verdict).isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
+            assertThat(result).isInstanceOfSatisfying(Evaluation.Result.Reject.class, EvaluationTest::isNotAnInteger);
         } else {
-            assertThat(verdict)
-                    .isEqualTo(new Evaluation.Verdict.Store(
+            assertThat(result)
+                    .isEqualTo(new Evaluation.Result.Store(
                             written(Value.json(sum), EXPIRES), Optional.of(Bytes.utf8(sum))));
         }
     }
@@ -185,7 +185,7 @@ final class EvaluationTest {
         Record record = new Record(raw, EXISTING, 0, Record.NEVER, "");
 
         assertThat(evaluation.of(new Command.Add(KEY, 1), Optional.of(record)))
-                .isInstanceOfSatisfying(Evaluation.Verdict.Store.class, store -> {
+                .isInstanceOfSatisfying(Evaluation.Result.Store.class, store -> {
                     assertThat(store.record().value().form()).isEqualTo(ValueForm.RAW);
                     assertThat(store.record().value().contentType()).isEqualTo("text/plain");
                 });

@@ -97,7 +97,7 @@ final class AuthCommands {
     }
 
     private static Prepared acl(Arguments arguments, ClientState client) throws CommandException {
-        if (!arguments.word(1).equals("WHOAMI")) {
+        if (!arguments.keyword(1).equals("WHOAMI")) {
             throw Errors.subcommand("ACL", arguments.at(1));
         }
         return new Prepared.Immediate(() -> Reply.bulk(client.user()));

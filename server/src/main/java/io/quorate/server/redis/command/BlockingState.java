@@ -32,7 +32,7 @@ public final class BlockingState {
             isBlocked = false;
             registry.adjustBlocked(-1);
             callback.accept(
-                    unblockedReply != null && BlockingCommand.isNothing(reply) ? unblockedReply : reply, waitedNanos);
+                    unblockedReply != null && BlockingCommand.isNullReply(reply) ? unblockedReply : reply, waitedNanos);
         });
     }
 

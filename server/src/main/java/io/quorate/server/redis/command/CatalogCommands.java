@@ -29,7 +29,7 @@ final class CatalogCommands {
         if (arguments.count() == 1) {
             return new Prepared.Immediate(() -> infos(CommandTable.all()));
         }
-        return switch (arguments.word(1)) {
+        return switch (arguments.keyword(1)) {
             case "COUNT" ->
                 new Prepared.Immediate(() -> new Reply.Int(CommandTable.all().size()));
             case "LIST" -> {
@@ -53,7 +53,7 @@ final class CatalogCommands {
             throw Errors.arity("command|getkeys");
         }
         Arguments command = new Arguments(arguments.from(2));
-        CommandSpec<Preparation> spec = CommandTable.find(command.word(0))
+        CommandSpec<Preparation> spec = CommandTable.find(command.keyword(0))
                 .orElseThrow(() -> new CommandException("ERR Invalid command specified"));
         if (!spec.hasKeys()) {
             throw new CommandException("ERR The command has no key arguments");
@@ -69,12 +69,12 @@ final class CatalogCommands {
         if (arguments.count() == 2) {
             return _ -> true;
         }
-        if (arguments.count() != 5 || !arguments.word(2).equals("FILTERBY")) {
+        if (arguments.count() != 5 || !arguments.keyword(2).equals("FILTERBY")) {
             throw Errors.syntax();
         }
-        String wanted = arguments.word(4).toLowerCase(Locale.ROOT);
+        String wanted = arguments.keyword(4).toLowerCase(Locale.ROOT);
         Glob pattern = new Glob(Bytes.utf8(wanted));
-        return switch (arguments.word(3)) {
+        return switch (arguments.keyword(3)) {
             case "PATTERN" -> spec -> pattern.matches(Bytes.utf8(lower(spec)));
             case "ACLCAT" -> spec -> categories(spec).contains(wanted);
             case "MODULE" -> _ -> false;
@@ -104,7 +104,7 @@ final class CatalogCommands {
             return CommandTable.all();
         }
         return names.stream()
-                .map(name -> CommandTable.find(Arguments.word(name)))
+                .map(name -> CommandTable.find(Arguments.keyword(name)))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -131,7 +131,7 @@ final class CatalogCommands {
     private static Reply infosOf(List<Bytes> names) {
         List<Reply> infos = new ArrayList<>();
         for (Bytes name : names) {
-            infos.add(CommandTable.find(Arguments.word(name))
+            infos.add(CommandTable.find(Arguments.keyword(name))
                     .map(CatalogCommands::info)
                     .orElse(Reply.NULL));
         }

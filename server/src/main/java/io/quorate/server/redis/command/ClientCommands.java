@@ -31,7 +31,7 @@ public final class ClientCommands {
     }
 
     private static Prepared client(Arguments arguments, ClientState client) throws CommandException {
-        return switch (arguments.word(1)) {
+        return switch (arguments.keyword(1)) {
             case "SETNAME" -> setName(arguments, client);
             case "GETNAME" -> {
                 requireArity(arguments, 2);
@@ -51,7 +51,7 @@ public final class ClientCommands {
             case "SETINFO" -> setInfo(arguments, client);
             case "NO-EVICT", "NO-TOUCH" -> {
                 requireArity(arguments, 3);
-                String wanted = arguments.word(2);
+                String wanted = arguments.keyword(2);
                 if (!wanted.equals("ON") && !wanted.equals("OFF")) {
                     throw Errors.syntax();
                 }
@@ -63,7 +63,7 @@ public final class ClientCommands {
 
     private static void requireArity(Arguments arguments, int count) throws CommandException {
         if (arguments.count() != count) {
-            throw Errors.arity("client|" + arguments.word(1));
+            throw Errors.arity("client|" + arguments.keyword(1));
         }
     }
 
@@ -80,7 +80,7 @@ public final class ClientCommands {
     private static Prepared unblock(Arguments arguments, ClientState client) throws CommandException {
         requireArity(arguments, Math.clamp(arguments.count(), 3, 4));
         long id = arguments.integer(2);
-        Reply reply = switch (arguments.count() == 3 ? "TIMEOUT" : arguments.word(3)) {
+        Reply reply = switch (arguments.count() == 3 ? "TIMEOUT" : arguments.keyword(3)) {
             case "TIMEOUT" -> new Reply.NullArray();
             case "ERROR" -> Errors.failure("UNBLOCKED client unblocked via CLIENT UNBLOCK");
             default -> throw new CommandException("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
@@ -103,7 +103,7 @@ public final class ClientCommands {
             client.auditDenial("CLIENT LIST");
             throw Errors.notAllowed("client|list");
         }
-        if (arguments.count() > 3 && arguments.word(2).equals("ID")) {
+        if (arguments.count() > 3 && arguments.keyword(2).equals("ID")) {
             Set<Long> ids = new HashSet<>();
             for (Bytes given : arguments.from(3)) {
                 ids.add(Arguments.number(given).orElseThrow(() -> new CommandException("ERR Invalid client ID")));
@@ -132,10 +132,10 @@ public final class ClientCommands {
         if (arguments.count() == 2) {
             return List.of();
         }
-        if (arguments.count() != 4 || !arguments.word(2).equals("TYPE")) {
+        if (arguments.count() != 4 || !arguments.keyword(2).equals("TYPE")) {
             throw Errors.syntax();
         }
-        if (!TYPES.contains(arguments.word(3))) {
+        if (!TYPES.contains(arguments.keyword(3))) {
             throw new CommandException("ERR Unknown client type '" + Errors.abbreviate(arguments.at(3)) + "'");
         }
         return arguments.from(3);
@@ -143,7 +143,7 @@ public final class ClientCommands {
 
     private static Predicate<ClientState> ofType(List<Bytes> type) {
         return client -> type.isEmpty()
-                || Arguments.word(type.getFirst()).equals(client.subscriber().isSubscribed() ? PUBSUB : NORMAL);
+                || Arguments.keyword(type.getFirst()).equals(client.subscriber().isSubscribed() ? PUBSUB : NORMAL);
     }
 
     private static String lines(ClientRegistry registry, Predicate<ClientState> wanted) {
@@ -153,7 +153,7 @@ public final class ClientCommands {
     private static Prepared setInfo(Arguments arguments, ClientState client) throws CommandException {
         requireArity(arguments, 4);
         Bytes value = ConnectionCommands.checkedName(arguments.at(3));
-        return switch (arguments.word(2)) {
+        return switch (arguments.keyword(2)) {
             case "LIB-NAME" ->
                 new Prepared.Immediate(() -> {
                     client.library(value);

@@ -70,7 +70,7 @@ final class ConnectionCommands {
             version = version(arguments.at(1));
         }
         for (int index = 2; index < arguments.count(); index++) {
-            String option = arguments.word(index);
+            String option = arguments.keyword(index);
             if (option.equals("SETNAME") && index + 1 < arguments.count()) {
                 name = checkedName(arguments.at(index + 1));
                 index++;

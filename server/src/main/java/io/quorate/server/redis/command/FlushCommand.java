@@ -70,19 +70,19 @@ public final class FlushCommand {
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
-        if (arguments.count() > 2 || (arguments.count() == 2 && !MODES.contains(arguments.word(1)))) {
+        if (arguments.count() > 2 || (arguments.count() == 2 && !MODES.contains(arguments.keyword(1)))) {
             throw Errors.syntax();
         }
         if (!client.settings().allowFlush()) {
             // Not thrown, because a transaction would queue the error and execute its other commands.
-            Reply off = Errors.failure(
-                    "ERR " + arguments.word(0) + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
+            Reply off = Errors.failure("ERR " + arguments.keyword(0)
+                    + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
             return new Prepared.Exclusive((cluster, ackTracker, callback) -> callback.accept(off));
         }
         Caller caller = client.caller();
         int selected = client.database();
         return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
-            if (arguments.word(0).equals("FLUSHALL")) {
+            if (arguments.keyword(0).equals("FLUSHALL")) {
                 new FlushCommand(cluster, ackTracker, caller, OptionalInt.empty(), callback).advance();
             } else if (Databases.mayFlush(selected, client.settings().access().of(caller))) {
                 new FlushCommand(cluster, ackTracker, caller, OptionalInt.of(selected), callback).advance();

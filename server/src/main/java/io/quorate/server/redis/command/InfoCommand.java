@@ -42,7 +42,7 @@ final class InfoCommand {
 
     static Prepared of(Arguments arguments, ClientState client) {
         List<String> wanted = arguments.from(1).stream()
-                .map(each -> Arguments.word(each).toLowerCase(Locale.ROOT))
+                .map(each -> Arguments.keyword(each).toLowerCase(Locale.ROOT))
                 .toList();
         return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
             InfoCommand info = new InfoCommand(wanted);

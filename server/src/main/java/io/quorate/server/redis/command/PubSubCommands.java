@@ -58,7 +58,7 @@ public final class PubSubCommands {
         if (!client.subscriber().isSubscribed() || client.protocol() != ReplyWriter.RESP2) {
             return Optional.empty();
         }
-        String name = arguments.word(0);
+        String name = arguments.keyword(0);
         if (!ALLOWED_WHILE_SUBSCRIBED.contains(name)) {
             String subcommand = CONTAINERS.contains(name) && arguments.count() > 1
                     ? "|" + Errors.abbreviate(arguments.at(1)).toLowerCase(Locale.ROOT)
@@ -109,7 +109,7 @@ public final class PubSubCommands {
 
     private static Prepared pubSub(Arguments arguments, ClientState client) throws CommandException {
         SubscriptionCounts counts = client.subscriptions().counts();
-        String subcommand = arguments.word(1);
+        String subcommand = arguments.keyword(1);
         Kind kind = subcommand.startsWith("SHARD") ? Kind.SHARD_CHANNEL : Kind.CHANNEL;
         if ((subcommand.equals("NUMPAT") || subcommand.equals("HELP")) && arguments.count() > 2) {
             throw Errors.arity("pubsub|" + subcommand);

@@ -84,7 +84,7 @@ final class ScriptCommands {
     }
 
     private static Prepared call(CommandSpec<LeaderCommand> spec, Arguments arguments, ScriptEngine.Program program) {
-        List<Bytes> args = new ArrayList<>(arguments.words());
+        List<Bytes> args = new ArrayList<>(arguments.argv());
         args.set(0, Bytes.utf8(spec.name()));
         args.set(1, program.sha1());
         return new Prepared.Keyed(
@@ -94,12 +94,12 @@ final class ScriptCommands {
     }
 
     private static Bytes sha1(Bytes given) {
-        return Bytes.utf8(Arguments.word(given).toLowerCase(Locale.ROOT));
+        return Bytes.utf8(Arguments.keyword(given).toLowerCase(Locale.ROOT));
     }
 
     private static Prepared script(Arguments arguments, ClientState client) throws CommandException {
         SharedScripts scripts = client.settings().shared().scripts();
-        String subcommand = arguments.word(1);
+        String subcommand = arguments.keyword(1);
         boolean hasArity = switch (subcommand) {
             case "LOAD" -> arguments.count() == 3;
             case "EXISTS" -> arguments.count() >= 3;
@@ -131,7 +131,7 @@ final class ScriptCommands {
             throw Errors.notAllowed("script|flush");
         }
         if (arguments.count() > 3
-                || (arguments.count() == 3 && !Set.of("SYNC", "ASYNC").contains(arguments.word(2)))) {
+                || (arguments.count() == 3 && !Set.of("SYNC", "ASYNC").contains(arguments.keyword(2)))) {
             throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         }
         return new Prepared.Exclusive(

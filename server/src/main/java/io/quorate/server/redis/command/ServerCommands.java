@@ -32,7 +32,7 @@ final class ServerCommands {
     }
 
     private static Prepared config(Arguments arguments, ClientState client) throws CommandException {
-        return switch (arguments.word(1)) {
+        return switch (arguments.keyword(1)) {
             case "GET" -> configGet(arguments, client);
             case "SET" -> configSet(arguments, client);
             default -> throw Errors.subcommand("CONFIG", arguments.at(1));
@@ -50,7 +50,7 @@ final class ServerCommands {
         if (arguments.count() % 2 == 1) {
             throw Errors.syntax();
         }
-        int unknown = arguments.word(2).equalsIgnoreCase(NotificationConfig.NAME) ? 4 : 2;
+        int unknown = arguments.keyword(2).equalsIgnoreCase(NotificationConfig.NAME) ? 4 : 2;
         if (unknown < arguments.count()) {
             throw new CommandException("ERR Unknown option or number of arguments for CONFIG SET - '"
                     + Errors.abbreviate(arguments.at(unknown)) + "'");
@@ -80,7 +80,7 @@ final class ServerCommands {
                 "save", "",
                 "timeout", "0"));
         List<Glob> patterns = arguments.from(2).stream()
-                .map(each -> new Glob(Bytes.utf8(Arguments.word(each).toLowerCase(Locale.ROOT))))
+                .map(each -> new Glob(Bytes.utf8(Arguments.keyword(each).toLowerCase(Locale.ROOT))))
                 .toList();
         Predicate<String> isWanted = name -> patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(name)));
         values.keySet().removeIf(isWanted.negate());

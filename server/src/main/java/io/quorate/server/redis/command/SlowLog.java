@@ -91,7 +91,7 @@ public final class SlowLog {
     }
 
     private static Prepared command(Arguments arguments, ClientState client) throws CommandException {
-        String subcommand = arguments.word(1);
+        String subcommand = arguments.keyword(1);
         if (!List.of("GET", "LEN", "RESET").contains(subcommand)) {
             throw Errors.subcommand("SLOWLOG", arguments.at(1));
         }

@@ -58,7 +58,7 @@ final class SubcommandHelp {
                 .<Reply>map(Reply.Simple::new)
                 .toList());
         return spec.withHandler((arguments, client) ->
-                arguments.count() == 2 && arguments.word(1).equals("HELP")
+                arguments.count() == 2 && arguments.keyword(1).equals("HELP")
                         ? Prepared.ofReply(help)
                         : spec.handler().of(arguments, client));
     }

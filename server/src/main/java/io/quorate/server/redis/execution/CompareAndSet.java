@@ -70,7 +70,7 @@ final class CompareAndSet {
     }
 
     private static Optional<Long> amount(Arguments command) {
-        return switch (command.word(0)) {
+        return switch (command.keyword(0)) {
             case "INCR" -> Optional.of(1L);
             case "DECR" -> Optional.of(-1L);
             case "INCRBY" -> Arguments.number(command.at(2));

@@ -3,7 +3,7 @@ package io.quorate.server.store.json;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
-import io.quorate.core.collection.Packing;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
@@ -39,7 +39,7 @@ final class JournaledRecords {
     }
 
     static Bytes journalKey(Space space, Bytes key) {
-        return space == Space.PAGES ? new Packing(0).raw(PAGE).raw(key).toBytes() : key;
+        return space == Space.PAGES ? new BytePacker(0).raw(PAGE).raw(key).toBytes() : key;
     }
 
     void load() throws IOException {

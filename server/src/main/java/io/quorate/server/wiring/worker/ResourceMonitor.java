@@ -67,7 +67,7 @@ final class ResourceMonitor {
     void checkGrowth() {
         long grown = loop.core().writtenBytes() - writtenBytes;
         if (grown > options.memory().tableBytes() / MEMORY_SHARE_BETWEEN_CHECKS
-                || loop.core().memoryIsShort()) {
+                || loop.core().memoryIsLow()) {
             count();
             checkSizes();
         }

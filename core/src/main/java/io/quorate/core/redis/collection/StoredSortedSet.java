@@ -1,9 +1,9 @@
 package io.quorate.core.redis.collection;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
-import io.quorate.core.collection.Packing;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Budget;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * dictionary maps a member to the IEEE 754 bytes of its score, most significant first and without trailing zeros. A
  * negative zero is stored as zero.
  */
-public record ScoredSet(StoredCollection stored) {
+public record StoredSortedSet(StoredCollection stored) {
 
     /** A member with its score. */
     public record Entry(Bytes member, double score) implements Comparable<Entry> {
@@ -40,7 +40,7 @@ public record ScoredSet(StoredCollection stored) {
         /** Returns the key in the primary tree. */
         Bytes key() {
             long bits = Double.doubleToLongBits(score + 0.0);
-            return new Packing(Long.BYTES + member.length())
+            return new BytePacker(Long.BYTES + member.length())
                     .bigEndian(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE, Long.BYTES)
                     .raw(member)
                     .toBytes();
@@ -55,8 +55,8 @@ public record ScoredSet(StoredCollection stored) {
     }
 
     /** Returns an empty set if the key does not exist. */
-    static ScoredSet open(Keyspace keyspace, Bytes key) throws CommandException {
-        return new ScoredSet(keyspace.collectionOrEmpty(key, CollectionType.ZSET));
+    static StoredSortedSet open(Keyspace keyspace, Bytes key) throws CommandException {
+        return new StoredSortedSet(keyspace.collectionOrEmpty(key, CollectionType.ZSET));
     }
 
     static Reply reply(List<Entry> entries, boolean withScores) {
@@ -77,7 +77,7 @@ public record ScoredSet(StoredCollection stored) {
                     .exceed("the result has more than " + Budget.MAX_CHANGED_BYTES
                             + " bytes: store it in parts, with ZADD");
         }
-        ScoredSet result = new ScoredSet(keyspace.newCollection(CollectionType.ZSET));
+        StoredSortedSet result = new StoredSortedSet(keyspace.newCollection(CollectionType.ZSET));
         if (!keyspace.budget().isExceeded()) {
             entries.stream().sorted().forEach(result::put);
         }
@@ -96,7 +96,7 @@ public record ScoredSet(StoredCollection stored) {
     private static Bytes encode(double score) {
         long bits = Double.doubleToLongBits(score + 0.0);
         int omitted = Long.numberOfTrailingZeros(bits) / Byte.SIZE;
-        return new Packing(Long.BYTES - omitted)
+        return new BytePacker(Long.BYTES - omitted)
                 .bigEndian(bits >>> (omitted * Byte.SIZE), Long.BYTES - omitted)
                 .toBytes();
     }
@@ -106,7 +106,7 @@ public record ScoredSet(StoredCollection stored) {
     }
 
     Optional<Double> score(Bytes member) {
-        return stored.dictionary().get(member).map(ScoredSet::decode);
+        return stored.dictionary().get(member).map(StoredSortedSet::decode);
     }
 
     /** Returns the number of entries that sort before this one, which need not exist. */

@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
  *
  * @param count negative if an element may be picked more than once
  */
-record RandomPicks(long count, boolean withValues) {
+record RandomSample(long count, boolean withValues) {
 
     /**
      * The command that replies with one element or, given a count, with an array.
@@ -37,7 +37,7 @@ record RandomPicks(long count, boolean withValues) {
      */
     static LeaderCommand command(CollectionType type, Optional<String> option, Function<Bytes, Reply> value) {
         return (arguments, keyspace) -> {
-            RandomPicks picks = of(arguments, option);
+            RandomSample picks = of(arguments, option);
             List<Item> items = pick(keyspace.collectionOrEmpty(arguments.at(1), type), picks.count(), keyspace);
             if (arguments.count() == 2) {
                 return Elements.bulkOrNull(items.stream().findFirst().map(Item::key));
@@ -50,19 +50,19 @@ record RandomPicks(long count, boolean withValues) {
         };
     }
 
-    private static RandomPicks of(Arguments arguments, Optional<String> option) throws CommandException {
+    private static RandomSample of(Arguments arguments, Optional<String> option) throws CommandException {
         boolean withValues = arguments.count() > 3;
         if (withValues && option.isEmpty()) {
             throw Errors.syntax();
         }
         long count = arguments.count() == 2 ? 1 : Elements.signed(arguments, 2);
-        if (withValues && (arguments.count() > 4 || !option.equals(Optional.of(arguments.word(3))))) {
+        if (withValues && (arguments.count() > 4 || !option.equals(Optional.of(arguments.keyword(3))))) {
             throw Errors.syntax();
         }
         if (withValues && Math.abs(count) > Long.MAX_VALUE / 2) {
             throw new CommandException("ERR value is out of range");
         }
-        return new RandomPicks(count, withValues);
+        return new RandomSample(count, withValues);
     }
 
     /** Returns items of the collection's dictionary, each with the same probability. */

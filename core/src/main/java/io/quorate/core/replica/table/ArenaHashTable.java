@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * of the same length overwrites the old one; otherwise it is appended and the old space is wasted. Nothing is ever
  * removed. Thread-safe only after the last put.
  */
-final class StateTable {
+final class ArenaHashTable {
     private static final int INITIAL_SLOTS = 16;
     private static final int INITIAL_CHUNK_BYTES = 1 << 10;
     private static final int MAX_CHUNK_BYTES = 1 << 16;
@@ -57,7 +57,7 @@ final class StateTable {
     private int size;
 
     /** @param seed for the hashes */
-    StateTable(long seed) {
+    ArenaHashTable(long seed) {
         this.seed = seed;
     }
 

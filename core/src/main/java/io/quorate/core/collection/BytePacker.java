@@ -5,16 +5,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Builds and parses the byte strings in pages. A varint is unsigned LEB128, and a string is preceded by its length. */
-public final class Packing {
+public final class BytePacker {
 
     private byte[] data;
     private int size;
 
-    public Packing(int expectedBytes) {
+    public BytePacker(int expectedBytes) {
         data = new byte[expectedBytes];
     }
 
-    public Packing varint(long number) {
+    public BytePacker varint(long number) {
         reserve(Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7));
         long left = number;
         for (; (left & ~0x7FL) != 0; left >>>= 7) {
@@ -25,7 +25,7 @@ public final class Packing {
     }
 
     /** Appends the low bytes of a number, most significant first, so that keys sort by it. */
-    public Packing bigEndian(long number, int bytes) {
+    public BytePacker bigEndian(long number, int bytes) {
         reserve(bytes);
         for (int index = bytes - 1; index >= 0; index--) {
             data[size++] = (byte) (number >>> (Byte.SIZE * index));
@@ -33,18 +33,18 @@ public final class Packing {
         return this;
     }
 
-    public Packing string(Bytes bytes) {
+    public BytePacker string(Bytes bytes) {
         return varint(bytes.length()).raw(bytes);
     }
 
-    public Packing raw(Bytes bytes) {
+    public BytePacker raw(Bytes bytes) {
         reserve(bytes.length());
         bytes.copyTo(data, size);
         size += bytes.length();
         return this;
     }
 
-    Packing raw(byte[] source, int from, int to) {
+    BytePacker raw(byte[] source, int from, int to) {
         reserve(to - from);
         System.arraycopy(source, from, data, size, to - from);
         size += to - from;

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class StateTableTest {
-    private final StateTable table = new StateTable(7);
+class ArenaHashTableTest {
+    private final ArenaHashTable table = new ArenaHashTable(7);
 
     @Test
     void anEmptyTableHasNoKeys() {
@@ -53,7 +53,7 @@ class StateTableTest {
         assertThat(expected)
                 .allSatisfy((key, state) -> assertThat(table.get(key))
                         .isNotNull()
-                        .extracting(StateTableTest::bytes)
+                        .extracting(ArenaHashTableTest::bytes)
                         .isEqualTo(state));
         assertThat(table.get(Bytes.utf8("key-"))).isNull();
     }
