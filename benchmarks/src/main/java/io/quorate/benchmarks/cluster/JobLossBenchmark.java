@@ -45,7 +45,7 @@ public final class JobLossBenchmark {
         this.events = events;
     }
 
-    /** Spreads the faults over the jobs. More jobs are added until the last fault has ended, so that each meets load. */
+    /** Spreads the faults over the jobs. More jobs are added until the last fault has ended, so that each occurs under load. */
     public BullMq.Result run(Workspace workspace, int jobs, int faults) {
         store.awaitHealthy();
         Map<String, Object> settings = Map.of("ports", store.servers(), "sentinels", store.sentinels());

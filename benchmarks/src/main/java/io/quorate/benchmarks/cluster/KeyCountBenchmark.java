@@ -35,9 +35,9 @@ public final class KeyCountBenchmark {
             events.accept("%,d keys written in %.1f s".formatted(workspace.keys(), fillSeconds));
             LoadResult writes = load(cluster, WRITES, events);
             LoadResult reads = load(cluster, READS, events);
-            ResourceUsage cost = new ResourceUsage(cluster.processes());
-            long memoryBytes = cost.memoryBytes();
-            cost.awaitIdle();
+            ResourceUsage usage = new ResourceUsage(cluster.processes());
+            long memoryBytes = usage.memoryBytes();
+            usage.awaitIdle();
             long diskBytes = DiskUsage.bytes(cluster.data(), "");
             Outage outage = new LeaderKiller(cluster, probe).killLeader(0);
             events.accept(outage.text());

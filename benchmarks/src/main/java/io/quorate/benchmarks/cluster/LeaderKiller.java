@@ -81,8 +81,8 @@ final class LeaderKiller {
     private void start(String worker) {
         try {
             new ClusterControl(directory).start(worker);
-        } catch (CommandFailedException refused) {
-            throw new IllegalStateException(refused.getMessage(), refused);
+        } catch (CommandFailedException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 }

@@ -51,7 +51,7 @@ public final class MaintenanceBenchmark {
             cluster.generator(Subject.QUORATE).fill();
             ClusterStatus before = probe.await("healthy", TIMEOUT, now -> now.isHealthy(WORKERS));
             MaintenanceBenchmark benchmark =
-                    new MaintenanceBenchmark(cluster.throughFirst(WORKERS - 1), perSecond, events);
+                    new MaintenanceBenchmark(cluster.viaFirstWorkers(WORKERS - 1), perSecond, events);
             benchmark.measureTask(
                     "backup",
                     RereplicationBenchmark.mebibytes(workspace),

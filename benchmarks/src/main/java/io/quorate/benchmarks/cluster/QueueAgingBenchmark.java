@@ -22,7 +22,7 @@ import redis.clients.jedis.resps.Tuple;
  * after that traffic, because deleted records could slow down the whole store.
  */
 public final class QueueAgingBenchmark {
-    /** A queue is never empty, so that its key lives on, and it spans many pages. */
+    /** A queue is never empty, so that its key is never deleted, and it spans many pages. */
     private static final int BACKLOG = 10_000;
 
     private static final int ELEMENTS_PER_COMMAND = 250;

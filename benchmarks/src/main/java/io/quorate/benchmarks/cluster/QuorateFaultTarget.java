@@ -70,8 +70,8 @@ public final class QuorateFaultTarget implements FaultTarget {
                 case STOP -> control.pause(id(server));
                 case CONT -> control.resume(id(server));
             }
-        } catch (CommandFailedException refused) {
-            throw new IllegalStateException(refused.getMessage(), refused);
+        } catch (CommandFailedException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 
@@ -79,8 +79,8 @@ public final class QuorateFaultTarget implements FaultTarget {
     public void restart(int server) {
         try {
             control.start(id(server));
-        } catch (CommandFailedException refused) {
-            throw new IllegalStateException(refused.getMessage(), refused);
+        } catch (CommandFailedException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 

@@ -45,7 +45,7 @@ public final class RereplicationBenchmark {
             cluster.generator(Subject.QUORATE).fill();
             ClusterStatus before = probe.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(WORKERS));
             events.accept("Measuring baseline writes…");
-            LoadGenerator clients = cluster.throughFirst(SURVIVORS);
+            LoadGenerator clients = cluster.viaFirstWorkers(SURVIVORS);
             LoadResult baseline = clients.run(WRITES, BASELINE, MeasurementListener.NONE);
             events.accept("Stopping " + LOST + " and waiting until it is declared down…");
             stop(cluster);
@@ -64,8 +64,8 @@ public final class RereplicationBenchmark {
     private static void stop(QuorateStore cluster) {
         try {
             new ClusterControl(new ClusterDirectory(cluster.data())).stop(LOST);
-        } catch (CommandFailedException refused) {
-            throw new IllegalStateException(refused.getMessage(), refused);
+        } catch (CommandFailedException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 

@@ -80,11 +80,11 @@ public final class CollectionsCommand extends ClusterCommand {
     private int passed;
 
     @Option(names = "--short", description = "Only checks that the measurements run. Overrides the sizes.")
-    private boolean brief;
+    private boolean shortRun;
 
     @Override
     public Integer call() {
-        if (brief) {
+        if (shortRun) {
             multiple = SHORT_MULTIPLE;
             elements = SHORT_ELEMENTS;
             passed = SHORT_ELEMENTS;
@@ -110,7 +110,7 @@ public final class CollectionsCommand extends ClusterCommand {
 
     private void age(Workspace workspace, CollectionType type) {
         try (Jedis redis = start(workspace).connect()) {
-            result(new QueueAgingBenchmark(redis, type, Duration.ofMillis(brief ? 200 : 2_000)).run(passed));
+            result(new QueueAgingBenchmark(redis, type, Duration.ofMillis(shortRun ? 200 : 2_000)).run(passed));
         }
     }
 

@@ -28,7 +28,7 @@ public final class IdleCommand extends ClusterCommand {
             paramLabel = "S",
             defaultValue = "60",
             description = "Seconds to wait before measuring. Default: 60.")
-    private int quiet;
+    private int settleSeconds;
 
     @Option(
             names = "--seconds",
@@ -40,8 +40,8 @@ public final class IdleCommand extends ClusterCommand {
     @Override
     public Integer call() {
         try (Workspace workspace = workspace(1, Content.STAMP_BYTES)) {
-            Idle idle =
-                    IdleBenchmark.measure(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
+            Idle idle = IdleBenchmark.measure(
+                    workspace, workers, Duration.ofSeconds(settleSeconds), Duration.ofSeconds(seconds));
             output.print(idle.text(), idle);
             return ExitCode.OK;
         }

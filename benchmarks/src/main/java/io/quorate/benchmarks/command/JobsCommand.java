@@ -28,7 +28,7 @@ public final class JobsCommand extends ClusterCommand {
     private static final int SHORT_FAULTS = 4;
 
     /** The stores to compare. */
-    enum Contestant {
+    enum StoreType {
         QUORATE,
         REDIS;
 
@@ -57,14 +57,14 @@ public final class JobsCommand extends ClusterCommand {
             paramLabel = "NAME,…",
             split = ",",
             description = "The stores, from ${COMPLETION-CANDIDATES}. Default: both.")
-    private List<Contestant> only = new ArrayList<>();
+    private List<StoreType> only = new ArrayList<>();
 
     @Option(names = "--short", description = "Injects each kind of fault once, with few jobs. Overrides the counts.")
-    private boolean brief;
+    private boolean shortRun;
 
     @Override
     public Integer call() {
-        if (brief) {
+        if (shortRun) {
             jobs = SHORT_JOBS;
             faults = SHORT_FAULTS;
         }
@@ -72,13 +72,13 @@ public final class JobsCommand extends ClusterCommand {
             throw usageError("--jobs and --faults must be at least 1.");
         }
         int exitCode = ExitCode.OK;
-        for (Contestant contestant : only.isEmpty() ? List.of(Contestant.values()) : only) {
-            boolean ours = contestant == Contestant.QUORATE;
+        for (StoreType storeType : only.isEmpty() ? List.of(StoreType.values()) : only) {
+            boolean ours = storeType == StoreType.QUORATE;
             try (Workspace workspace = workspace(1, Content.STAMP_BYTES);
                     FaultTarget store = ours ? new QuorateFaultTarget(workspace) : new SentinelGroup(workspace)) {
                 progress(store.description());
                 BullMq.Result result = new JobLossBenchmark(store, this::progress).run(workspace, jobs, faults);
-                output.print(text(contestant, result), result);
+                output.print(text(storeType, result), result);
                 if (ours && result.lost() > 0) {
                     exitCode = ExitCode.VIOLATION;
                 }
@@ -87,11 +87,11 @@ public final class JobsCommand extends ClusterCommand {
         return exitCode;
     }
 
-    private String text(Contestant contestant, BullMq.Result result) {
+    private String text(StoreType storeType, BullMq.Result result) {
         return String.format(
                 Locale.ROOT,
                 "%s: %d faults, %,d jobs acknowledged, %,d lost, %,d duplicate runs; at most %.1f s without an acknowledgement",
-                contestant,
+                storeType,
                 faults,
                 result.acknowledged(),
                 result.lost(),

@@ -165,8 +165,8 @@ public final class LoadCommand implements Callable<Integer> {
     private List<Load> parsed() {
         try {
             return loads.stream().map(Load::parse).toList();
-        } catch (IllegalArgumentException noLoad) {
-            throw usageError(String.valueOf(noLoad.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw usageError(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -181,7 +181,7 @@ public final class LoadCommand implements Callable<Integer> {
                     keys);
         }
         return LoadGenerator.over(
-                routing(), target.wires(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
+                routing(), target.codecFactory(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
     }
 
     private Routing routing() {
@@ -218,7 +218,7 @@ public final class LoadCommand implements Callable<Integer> {
         return Duration.ofMillis((long) (inSeconds * 1_000));
     }
 
-    private ParameterException usageError(String why) {
-        return new ParameterException(spec.commandLine(), why);
+    private ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 }

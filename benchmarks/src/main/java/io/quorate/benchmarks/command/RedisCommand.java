@@ -64,7 +64,7 @@ public final class RedisCommand extends ClusterCommand {
     private int elements;
 
     @Option(names = "--short", description = "Only checks that the workloads run. Overrides the counts and durations.")
-    private boolean brief;
+    private boolean shortRun;
 
     @Option(
             names = "--only",
@@ -82,7 +82,7 @@ public final class RedisCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        if (brief) {
+        if (shortRun) {
             rounds = 1;
             seconds = 1;
             warmUp = 1;

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.load.WireFactory;
+import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.benchmarks.wire.EtcdWire;
-import io.quorate.benchmarks.wire.HttpWire;
-import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.EtcdCodec;
+import io.quorate.benchmarks.wire.HttpCodec;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 
 /** The values of {@code --target}. */
@@ -13,14 +13,14 @@ enum Target {
     redis,
     etcd;
 
-    WireFactory wires(Protocol protocol, Content content, Wait redisWait) {
+    CodecFactory codecFactory(Protocol protocol, Content content, Wait redisWait) {
         return switch (this) {
             case quorate ->
                 protocol == Protocol.http
-                        ? slots -> new HttpWire(content)
-                        : slots -> new RedisWire(content, Wait.NOTHING);
-            case redis -> slots -> new RedisWire(content, redisWait);
-            case etcd -> slots -> new EtcdWire(content, slots);
+                        ? slots -> new HttpCodec(content)
+                        : slots -> new RedisCodec(content, Wait.NOTHING);
+            case redis -> slots -> new RedisCodec(content, redisWait);
+            case etcd -> slots -> new EtcdCodec(content, slots);
         };
     }
 }

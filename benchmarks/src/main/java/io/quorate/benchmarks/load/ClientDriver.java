@@ -126,7 +126,7 @@ final class ClientDriver implements Driver {
                     yield "";
                 }
                 case ReadResult.Missing missing -> "";
-                case ReadResult.NotServed(Refusal why) -> why.detail();
+                case ReadResult.NotServed(Refusal refusal) -> refusal.detail();
             };
         }
 
@@ -136,7 +136,7 @@ final class ClientDriver implements Driver {
             return switch (client.put(key, Value.raw(Bytes.wrap(value.array()), Value.OCTET_STREAM))) {
                 case WriteResult.Applied applied -> "";
                 case WriteResult.ConditionFailed failed -> "an unconditional write reported a failed condition";
-                case WriteResult.NotApplied(Refusal why) -> why.detail();
+                case WriteResult.NotApplied(Refusal refusal) -> refusal.detail();
                 case WriteResult.Unknown unknown -> "the outcome of a write is unknown";
             };
         }
@@ -144,7 +144,7 @@ final class ClientDriver implements Driver {
         private String scan(Bytes prefix, int count) {
             return switch (client.page(ListOptions.of(prefix).withValues().pageSize(count))) {
                 case PageResult.Page page -> "";
-                case PageResult.NotServed(Refusal why) -> why.detail();
+                case PageResult.NotServed(Refusal refusal) -> refusal.detail();
             };
         }
     }

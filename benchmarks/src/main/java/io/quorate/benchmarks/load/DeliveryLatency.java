@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
  * message is in flight at a time, and each is checked.
  */
 public record DeliveryLatency(Kind kind, InetSocketAddress sendAt, InetSocketAddress receiveAt) {
-    /** How a message travels. */
+    /** The command that sends a message. */
     public enum Kind {
         PUBLISH,
         /** A channel is a list, on which the receiver blocks in {@code BLPOP}. */

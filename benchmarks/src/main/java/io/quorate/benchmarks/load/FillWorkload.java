@@ -40,10 +40,10 @@ final class FillWorkload implements Workload {
     }
 
     @Override
-    public void failed(Request request, String why) {
+    public void failed(Request request, String error) {
         retries.add(request.key);
         if (++rejections > MAX_REJECTIONS) {
-            throw new LostServerException("The server keeps rejecting writes: " + why);
+            throw new LostServerException("The server keeps rejecting writes: " + error);
         }
     }
 

@@ -17,7 +17,7 @@ public record Load(WorkloadType kind, int connections, int depth) {
     /** The number of commands that a worker queues per connection. */
     public static final int MAX_DEPTH = 1_024;
 
-    private static final Pattern FORM = Pattern.compile("([a-z-]+):(\\d{1,5})(?:x(\\d{1,5}))?");
+    private static final Pattern SYNTAX = Pattern.compile("([a-z-]+):(\\d{1,5})(?:x(\\d{1,5}))?");
 
     public Load {
         if (connections < 1 || connections > MAX_CONNECTIONS || depth < 1 || depth > MAX_DEPTH) {
@@ -32,16 +32,16 @@ public record Load(WorkloadType kind, int connections, int depth) {
      * @throws IllegalArgumentException when it is neither
      */
     public static Load parse(String text) {
-        Matcher form = FORM.matcher(text);
-        if (!form.matches()) {
+        Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("Invalid workload '" + text
                     + "': expected KIND:CONNECTIONS or KIND:CONNECTIONSxDEPTH, such as put:64x16.");
         }
-        WorkloadType kind = WorkloadType.named(form.group(1))
+        WorkloadType kind = WorkloadType.named(matcher.group(1))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "Unknown workload '" + form.group(1) + "'. Valid workloads: " + WorkloadType.names() + "."));
-        String depth = form.group(3);
-        return new Load(kind, Integer.parseInt(form.group(2)), depth == null ? 1 : Integer.parseInt(depth));
+                        "Unknown workload '" + matcher.group(1) + "'. Valid workloads: " + WorkloadType.names() + "."));
+        String depth = matcher.group(3);
+        return new Load(kind, Integer.parseInt(matcher.group(2)), depth == null ? 1 : Integer.parseInt(depth));
     }
 
     /** Returns the maximum number of requests in flight. */

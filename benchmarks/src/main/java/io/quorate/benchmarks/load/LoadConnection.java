@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.benchmarks.wire.Codec;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.ResponseListener;
-import io.quorate.benchmarks.wire.Wire;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -22,7 +22,7 @@ final class LoadConnection implements ResponseListener {
     private final SocketChannel channel;
     private final SelectionKey key;
     private final Workload workload;
-    private final Wire wire;
+    private final Codec codec;
     private final ByteBuffer in;
     private final ByteBuffer out;
     private final @Nullable Request[] inFlight;
@@ -33,7 +33,12 @@ final class LoadConnection implements ResponseListener {
 
     /** @param key the selection key of a connected, non-blocking channel */
     LoadConnection(
-            int number, InetSocketAddress address, SelectionKey key, Load load, WireFactory wires, Workload workload) {
+            int number,
+            InetSocketAddress address,
+            SelectionKey key,
+            Load load,
+            CodecFactory codecFactory,
+            Workload workload) {
         this.number = number;
         this.address = address;
         this.channel = (SocketChannel) key.channel();
@@ -41,16 +46,16 @@ final class LoadConnection implements ResponseListener {
         this.workload = workload;
         // Responses may arrive out of order, so at least four slots per request leave room for stragglers.
         int slots = Integer.highestOneBit(load.depth() * 8 - 1);
-        this.wire = wires.on(slots);
+        this.codec = codecFactory.create(slots);
         this.inFlight = new Request[slots];
-        int keys = load.kind() == WorkloadType.YCSB_E ? KeyChoice.MAX_SCANNED : 1;
-        this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * wire.responseBytes(keys)));
-        int requests = Math.min(load.depth(), Math.max(1, MIN_BUFFER_BYTES / wire.requestBytes()));
-        this.out = ByteBuffer.allocateDirect(requests * wire.requestBytes() + CONTROL_BYTES);
+        int keys = load.kind() == WorkloadType.YCSB_E ? RequestGenerator.MAX_SCANNED : 1;
+        this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * codec.responseBytes(keys)));
+        int requests = Math.min(load.depth(), Math.max(1, MIN_BUFFER_BYTES / codec.requestBytes()));
+        this.out = ByteBuffer.allocateDirect(requests * codec.requestBytes() + CONTROL_BYTES);
         for (int i = 0; i < load.depth(); i++) {
             free.push(new Request());
         }
-        wire.writePreface(out);
+        codec.writePreface(out);
     }
 
     /** Returns the number of outstanding requests. */
@@ -72,8 +77,8 @@ final class LoadConnection implements ResponseListener {
 
     /** Buffers the next requests, and returns whether it stopped because the buffer is full. */
     private boolean fillBuffer() {
-        while (out.remaining() >= wire.requestBytes() + CONTROL_BYTES / 2) {
-            Request request = wire.isOpen() && inFlight[slot(written)] == null ? nextRequest() : null;
+        while (out.remaining() >= codec.requestBytes() + CONTROL_BYTES / 2) {
+            Request request = codec.isOpen() && inFlight[slot(written)] == null ? nextRequest() : null;
             if (request == null) {
                 return false;
             }
@@ -100,9 +105,9 @@ final class LoadConnection implements ResponseListener {
     private void write(Request request) {
         request.found = Content.NO_STAMP;
         switch (request.action) {
-            case GET, READ_THEN_WRITE -> wire.get(out, request.key);
-            case PUT, INSERT -> wire.put(out, request.key, request.stamp);
-            case SCAN -> wire.scan(out, request.key, request.count);
+            case GET, READ_THEN_WRITE -> codec.get(out, request.key);
+            case PUT, INSERT -> codec.put(out, request.key, request.stamp);
+            case SCAN -> codec.scan(out, request.key, request.count);
         }
     }
 
@@ -136,7 +141,7 @@ final class LoadConnection implements ResponseListener {
                     "%s closed a connection with %d requests in flight.".formatted(address, outstanding));
         }
         in.flip();
-        wire.read(in, out, this);
+        codec.read(in, out, this);
         if (in.position() == 0 && in.limit() == in.capacity()) {
             throw new LostServerException("%s sent a response larger than %d bytes.".formatted(address, in.capacity()));
         }
@@ -165,9 +170,9 @@ final class LoadConnection implements ResponseListener {
     }
 
     @Override
-    public void failed(long request, String why) {
+    public void failed(long request, String error) {
         Request completed = take(request);
-        workload.failed(completed, why);
+        workload.failed(completed, error);
         free.push(completed);
     }
 

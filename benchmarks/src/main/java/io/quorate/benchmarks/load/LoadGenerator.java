@@ -31,8 +31,8 @@ public final class LoadGenerator {
     }
 
     /** A generator that writes to sockets. */
-    public static LoadGenerator over(Routing routing, WireFactory wires, int keys) {
-        return new LoadGenerator(new SocketDriver(routing, wires), routing, newTracker(keys));
+    public static LoadGenerator over(Routing routing, CodecFactory codecFactory, int keys) {
+        return new LoadGenerator(new SocketDriver(routing, codecFactory), routing, newTracker(keys));
     }
 
     /** Returns a generator that uses the Java client, which routes to the leaders itself. */
@@ -41,13 +41,13 @@ public final class LoadGenerator {
     }
 
     /** Returns a generator with another routing or protocol that shares this one's keys and acknowledged writes. */
-    public LoadGenerator withRouting(Routing otherRouting, WireFactory wires) {
-        return new LoadGenerator(new SocketDriver(otherRouting, wires), otherRouting, tracker);
+    public LoadGenerator withRouting(Routing otherRouting, CodecFactory codecFactory) {
+        return new LoadGenerator(new SocketDriver(otherRouting, codecFactory), otherRouting, tracker);
     }
 
     /** Returns a generator for the same servers that tracks its own writes, such as those to another database. */
-    public LoadGenerator withOwnKeys(WireFactory wires, int keys) {
-        return over(routing, wires, keys);
+    public LoadGenerator withOwnKeys(CodecFactory codecFactory, int keys) {
+        return over(routing, codecFactory, keys);
     }
 
     public Routing routing() {
@@ -69,8 +69,8 @@ public final class LoadGenerator {
 
     /** Puts the load on the store and measures it. */
     public LoadResult run(Load load, Timing timing, MeasurementListener listener) {
-        KeyChoice choice = new KeyChoice(load.kind(), routing, tracker, ++seed);
-        TimedLoad workload = new TimedLoad(load, choice, tracker, timing, listener);
+        RequestGenerator requests = new RequestGenerator(load.kind(), routing, tracker, ++seed);
+        TimedLoad workload = new TimedLoad(load, requests, tracker, timing, listener);
         driver.run(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
         return workload.result();
     }

@@ -67,7 +67,7 @@ final class ReadBack implements Workload {
     }
 
     @Override
-    public void failed(Request request, String why) {
+    public void failed(Request request, String error) {
         keys.add(request.key);
     }
 

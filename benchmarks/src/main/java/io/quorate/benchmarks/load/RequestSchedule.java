@@ -22,24 +22,24 @@ final class RequestSchedule {
         this.startNanos = startNanos;
     }
 
-    boolean isOpen() {
+    boolean isOpenLoop() {
         return perSecond > 0;
     }
 
     boolean isDue(long nowNanos) {
-        return !isOpen() || nowNanos - dueNanos() >= 0;
+        return !isOpenLoop() || nowNanos - dueNanos() >= 0;
     }
 
     /** Consumes the next request and returns the time from which its latency is measured. */
     long take(long nowNanos) {
-        long due = isOpen() ? dueNanos() : nowNanos;
+        long due = isOpenLoop() ? dueNanos() : nowNanos;
         sent++;
         return due;
     }
 
     /** Returns the number of requests that are overdue. */
     long overdue(long nowNanos) {
-        return isOpen() ? Math.max(0, (long) ((nowNanos - startNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
+        return isOpenLoop() ? Math.max(0, (long) ((nowNanos - startNanos) / NANOS_PER_SECOND * perSecond) - sent) : 0;
     }
 
     private long dueNanos() {

@@ -16,7 +16,7 @@ import java.util.List;
  * Drives all connections from one thread, because the load generator shares the machine with the servers and must use
  * little CPU.
  */
-record SocketDriver(Routing routing, WireFactory wires) implements Driver {
+record SocketDriver(Routing routing, CodecFactory codecFactory) implements Driver {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final long CONNECT_ALL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long SELECT_MILLIS = 100;
@@ -63,7 +63,7 @@ record SocketDriver(Routing routing, WireFactory wires) implements Driver {
                     "Cannot connect to %s: %s.".formatted(address, refused.getMessage()), refused);
         }
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-        LoadConnection connection = new LoadConnection(number, address, key, concurrency, wires, workload);
+        LoadConnection connection = new LoadConnection(number, address, key, concurrency, codecFactory, workload);
         key.attach(connection);
         return connection;
     }

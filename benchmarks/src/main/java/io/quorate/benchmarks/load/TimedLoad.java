@@ -10,7 +10,7 @@ final class TimedLoad implements Workload {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Load load;
-    private final KeyChoice choice;
+    private final RequestGenerator requests;
     private final WriteTracker tracker;
     private final Timing timing;
     private final MeasurementListener listener;
@@ -25,12 +25,12 @@ final class TimedLoad implements Workload {
     private long failed;
     private long missing;
     private long unsent;
-    private String refusal = "";
+    private String firstError = "";
 
-    TimedLoad(Load load, KeyChoice choice, WriteTracker tracker, Timing timing, MeasurementListener listener) {
+    TimedLoad(Load load, RequestGenerator requests, WriteTracker tracker, Timing timing, MeasurementListener listener) {
         long now = System.nanoTime();
         this.load = load;
-        this.choice = choice;
+        this.requests = requests;
         this.tracker = tracker;
         this.timing = timing;
         this.schedule = new RequestSchedule(timing.perSecond(), now);
@@ -50,25 +50,25 @@ final class TimedLoad implements Workload {
                 missing,
                 unsent,
                 LoadResult.Latency.of(latencies),
-                refusal);
+                firstError);
     }
 
     @Override
     public boolean next(int connection, Request request) {
         long now = System.nanoTime();
-        moveTo(now);
+        advanceTo(now);
         if (finished || !schedule.isDue(now)) {
             return false;
         }
         request.startNanos = schedule.take(now);
-        choice.draw(connection, request);
+        requests.draw(connection, request);
         if (request.action == Action.PUT || request.action == Action.INSERT) {
             tracker.started(request);
         }
         return true;
     }
 
-    private void moveTo(long now) {
+    private void advanceTo(long now) {
         if (!measuring && now - measuredFromNanos >= 0) {
             measuring = true;
             schedule = new RequestSchedule(timing.perSecond(), measuredFromNanos);
@@ -93,7 +93,7 @@ final class TimedLoad implements Workload {
             tracker.acknowledged(request);
         }
         long now = System.nanoTime();
-        moveTo(now);
+        advanceTo(now);
         if (measuring && request.startNanos - measuredFromNanos >= 0) {
             latencies.recordValue(Math.clamp(now - request.startNanos, 1, MAX_LATENCY_NANOS));
         }
@@ -105,19 +105,19 @@ final class TimedLoad implements Workload {
     }
 
     @Override
-    public void failed(Request request, String why) {
+    public void failed(Request request, String error) {
         failed += measuring && !finished ? 1 : 0;
-        refusal = refusal.isEmpty() ? why : refusal;
+        firstError = firstError.isEmpty() ? error : firstError;
     }
 
     @Override
     public boolean isFinished() {
-        moveTo(System.nanoTime());
+        advanceTo(System.nanoTime());
         return finished;
     }
 
     @Override
     public boolean isPaced() {
-        return schedule.isOpen();
+        return schedule.isOpenLoop();
     }
 }

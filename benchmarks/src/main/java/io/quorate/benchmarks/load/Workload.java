@@ -17,7 +17,7 @@ interface Workload {
     boolean done(Request request);
 
     /** Handles a request that failed or has an unknown outcome. */
-    void failed(Request request, String why);
+    void failed(Request request, String error);
 
     /** Whether no more requests will be produced. */
     boolean isFinished();

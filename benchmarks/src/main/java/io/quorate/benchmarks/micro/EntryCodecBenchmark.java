@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.State;
 /** Encoding and decoding of a log entry. */
 @State(Scope.Thread)
 public class EntryCodecBenchmark {
-    /** The number of puts per entry: one in a quiet cluster, many in a busy one. */
+    /** The number of puts per entry: one in a lightly loaded cluster, many in a busy one. */
     @Param({"1", "32"})
     public int puts;
 

@@ -23,11 +23,11 @@ public final class MicroMain {
 
     /** Runs the benchmarks with JMH's command-line arguments. */
     public static void main(String[] arguments) throws Exception {
-        Main.main(completed(List.of(arguments)).toArray(String[]::new));
+        Main.main(withDefaults(List.of(arguments)).toArray(String[]::new));
     }
 
     /** Adds the default options that the caller did not give. JMH rejects duplicate options. */
-    static List<String> completed(List<String> arguments) {
+    static List<String> withDefaults(List<String> arguments) {
         List<String> options = new ArrayList<>(arguments);
         DEFAULT_OPTIONS.stream()
                 .filter(option -> !arguments.contains(option.getFirst()))

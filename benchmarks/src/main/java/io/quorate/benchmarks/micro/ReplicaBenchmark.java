@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Thread)
 public class ReplicaBenchmark {
     private static final int ENTRIES = 1_000;
-    private static final LogPosition NOTHING = new LogPosition(0, 0);
+    private static final LogPosition START = new LogPosition(0, 0);
     private static final long RETAINED_BYTES = 64 << 10;
 
     private final List<Entry> entries = LongStream.rangeClosed(1, ENTRIES)
@@ -37,7 +37,7 @@ public class ReplicaBenchmark {
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public ReplicaLog append() {
-        ReplicaLog log = new ReplicaLog(NOTHING);
+        ReplicaLog log = new ReplicaLog(START);
         for (Entry entry : entries) {
             log.append(entry, entry.index());
             log.durableUpTo(entry.index());
@@ -56,7 +56,7 @@ public class ReplicaBenchmark {
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public KeyTable apply() {
-        KeyTable table = new KeyTable(NOTHING, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
+        KeyTable table = new KeyTable(START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
         for (Entry entry : entries) {
             table.apply(entry);
         }

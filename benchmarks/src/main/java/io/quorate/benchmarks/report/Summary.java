@@ -17,12 +17,12 @@ public record Summary(double median, double min, double max) {
     }
 
     /** Formats the median. */
-    String text(String form) {
-        return String.format(Locale.ROOT, form, median);
+    String text(String format) {
+        return String.format(Locale.ROOT, format, median);
     }
 
     /** Formats the range as {@code min–max}. */
-    String range(String form) {
-        return String.format(Locale.ROOT, form + "–" + form, min, max);
+    String range(String format) {
+        return String.format(Locale.ROOT, format + "–" + format, min, max);
     }
 }

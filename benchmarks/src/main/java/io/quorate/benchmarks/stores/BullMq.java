@@ -98,7 +98,7 @@ public final class BullMq implements AutoCloseable {
     }
 
     /**
-     * What became of the jobs.
+     * The outcome of the jobs.
      *
      * @param acknowledged the jobs whose {@code add} succeeded
      * @param lost the acknowledged jobs that had not run when the queue was empty
@@ -110,7 +110,7 @@ public final class BullMq implements AutoCloseable {
             long acknowledged, long lost, long duplicates, long errors, String firstError, double longestGapSeconds) {}
 
     /**
-     * Waits until jobs flow and at least this many were acknowledged.
+     * Waits until jobs are being acknowledged and at least this many were acknowledged.
      *
      * @return the ports to which the process is connected, beginning with the producer's
      */

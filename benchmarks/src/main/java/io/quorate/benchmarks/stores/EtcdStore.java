@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.load.WireFactory;
-import io.quorate.benchmarks.wire.EtcdWire;
+import io.quorate.benchmarks.wire.EtcdCodec;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ final class EtcdStore {
         Routing routing = Routing.any(IntStream.range(port, port + MEMBERS)
                 .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
                 .toList());
-        WireFactory wires = slots -> new EtcdWire(workspace.content(), slots);
-        return new ExternalStore(ETCD.text(), processes, LoadGenerator.over(routing, wires, workspace.keys()));
+        CodecFactory codecFactory = slots -> new EtcdCodec(workspace.content(), slots);
+        return new ExternalStore(ETCD.text(), processes, LoadGenerator.over(routing, codecFactory, workspace.keys()));
     }
 
     private static String url(int port) {

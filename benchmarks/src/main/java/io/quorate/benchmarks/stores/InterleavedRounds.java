@@ -50,15 +50,15 @@ public final class InterleavedRounds {
     private Measurement measure(Series one, int round, Timing timing) {
         Store store = stores.of(one.subject());
         LoadGenerator generator = store.generator(one.subject());
-        ResourceUsage cost = new ResourceUsage(store.processes());
-        LoadResult result = generator.run(one.load(), timing, cost);
-        long memoryBytes = cost.memoryBytes();
+        ResourceUsage usage = new ResourceUsage(store.processes());
+        LoadResult result = generator.run(one.load(), timing, usage);
+        long memoryBytes = usage.memoryBytes();
         if (one.load().kind().writes()) {
             verifyWrites(one.subject().title(), generator);
         }
-        cost.awaitIdle();
+        usage.awaitIdle();
         return new Measurement(
-                one, round, result, cost.micros() / (double) Math.max(1, result.operations()), memoryBytes);
+                one, round, result, usage.micros() / (double) Math.max(1, result.operations()), memoryBytes);
     }
 
     /** Throws {@link LostWriteException} if an acknowledged write is missing. */

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.load.WireFactory;
-import io.quorate.benchmarks.wire.HttpWire;
-import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.HttpCodec;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import io.quorate.cli.Main;
 import java.net.InetAddress;
@@ -134,7 +134,7 @@ public final class QuorateStore implements Store {
     }
 
     private List<String> command() {
-        Stream<String> own = Stream.of(
+        Stream<String> baseCommand = Stream.of(
                 "env",
                 "QUORATE_JAVA_OPTS=" + javaOptions + " " + System.getenv().getOrDefault("QUORATE_JAVA_OPTS", ""),
                 launcher.toString(),
@@ -143,8 +143,10 @@ public final class QuorateStore implements Store {
                 "--port=" + port,
                 "--data=" + data,
                 "--output=json");
-        Stream<String> form = kind == StoreKind.QUORATE ? Stream.of() : Stream.of("--processes");
-        return Stream.of(own, form, flags.stream()).flatMap(Function.identity()).toList();
+        Stream<String> modeFlags = kind == StoreKind.QUORATE ? Stream.of() : Stream.of("--processes");
+        return Stream.of(baseCommand, modeFlags, flags.stream())
+                .flatMap(Function.identity())
+                .toList();
     }
 
     /** Returns the launcher of the distribution on this program's class path. */
@@ -165,8 +167,8 @@ public final class QuorateStore implements Store {
         throw new IllegalStateException("The distribution was not found. Run this program with './quorate bench'.");
     }
 
-    private WireFactory redis() {
-        return slots -> new RedisWire(workspace.content(), Wait.NOTHING);
+    private CodecFactory redis() {
+        return slots -> new RedisCodec(workspace.content(), Wait.NOTHING);
     }
 
     private Routing any(int portOffset) {
@@ -183,7 +185,7 @@ public final class QuorateStore implements Store {
      * Returns a generator that connects only to the first {@code count} workers. All generators share the acknowledged
      * writes.
      */
-    public LoadGenerator throughFirst(int count) {
+    public LoadGenerator viaFirstWorkers(int count) {
         return generator.withRouting(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
     }
 
@@ -205,7 +207,7 @@ public final class QuorateStore implements Store {
         return switch (subject) {
             case LEADER ->
                 generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
-            case HTTP -> generator.withRouting(any(0), slots -> new HttpWire(workspace.content()));
+            case HTTP -> generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
             case QUORATE, PROCESSES, TUNED, ETCD, REDIS -> generator;
         };
     }

@@ -8,9 +8,9 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.RedisReport;
-import io.quorate.benchmarks.stores.RedisWorkload.Rival;
+import io.quorate.benchmarks.stores.RedisWorkload.Reference;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.RedisWrite;
 import io.quorate.benchmarks.wire.Wait;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
- * Runs the workloads of {@code bench redis}. One cluster of this build serves the whole run; each rival runs only
+ * Runs the workloads of {@code bench redis}. One cluster of this build serves the whole run; each reference runs only
  * during its own workloads, because idle servers also use CPU. The baselines come first, so that every build has had
  * the same load when it is compared.
  */
@@ -35,7 +35,7 @@ public final class RedisBenchmark {
     private static final Load WRITES = Load.parse("put:64");
     private static final Load READS = Load.parse("get:64");
     private static final Load PIPELINE = Load.parse("put:1x1000");
-    private static final Duration LEAD_IN = Duration.ofMillis(500);
+    private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
     private static final int SMALL_ELEMENTS = 1_000;
 
     /** An upper bound on the rate of {@code LPOP}, which decides how long its list is. */
@@ -56,7 +56,7 @@ public final class RedisBenchmark {
      * @param acknowledgement what its writes wait for
      * @param elements the size of the collections that are filled in advance
      */
-    private record Side(String title, Store store, Wait acknowledgement, int elements) {}
+    private record Target(String title, Store store, Wait acknowledgement, int elements) {}
 
     private final Workspace workspace;
     private final Plan plan;
@@ -78,18 +78,18 @@ public final class RedisBenchmark {
         QuorateStore cluster = start(RedisReport.THIS_BUILD, QuorateStore.script());
         versions.add("%s, %d workers in one process, JVM options `%s`"
                 .formatted(cluster.version(), cluster.workers(), jvmOptions(cluster)));
-        Side ours = new Side(RedisReport.THIS_BUILD, cluster, Wait.NOTHING, plan.elements());
-        for (Rival rival : Rival.values()) {
+        Target ours = new Target(RedisReport.THIS_BUILD, cluster, Wait.NOTHING, plan.elements());
+        for (Reference reference : Reference.values()) {
             List<RedisWorkload> selected = workloads.stream()
-                    .filter(workload -> workload.rival() == rival)
+                    .filter(workload -> workload.reference() == reference)
                     .toList();
             if (!selected.isEmpty()) {
-                List<Side> rivals = start(rival, cluster);
-                List<Side> sides =
-                        Stream.concat(Stream.of(ours), rivals.stream()).toList();
-                selected.forEach(workload -> compare(workload, sides));
-                rivals.stream()
-                        .map(Side::store)
+                List<Target> references = start(reference, cluster);
+                List<Target> targets =
+                        Stream.concat(Stream.of(ours), references.stream()).toList();
+                selected.forEach(workload -> compare(workload, targets));
+                references.stream()
+                        .map(Target::store)
                         .filter(store -> !store.equals(cluster))
                         .forEach(Store::close);
             }
@@ -106,31 +106,31 @@ public final class RedisBenchmark {
         return cluster;
     }
 
-    private List<Side> start(Rival rival, QuorateStore ours) {
-        return switch (rival) {
+    private List<Target> start(Reference reference, QuorateStore ours) {
+        return switch (reference) {
             case BASELINES -> startBaselines(jvmOptions(ours));
             case NONE -> List.of();
             case STANDALONE -> List.of(startRedis("Redis or Valkey, standalone", 0, Wait.NOTHING));
             case ASYNCHRONOUS ->
                 List.of(startRedis("Redis or Valkey, asynchronous", RedisStore.REPLICAS, Wait.NOTHING));
             case SMALL ->
-                List.of(new Side(
+                List.of(new Target(
                         "Quorate, %,d elements".formatted(SMALL_ELEMENTS), ours, Wait.NOTHING, SMALL_ELEMENTS));
             case REPLICATED ->
                 List.of(startRedis("Redis or Valkey, replicated", RedisStore.REPLICAS, RedisStore.strongestWait()));
         };
     }
 
-    private Side startRedis(String title, int replicas, Wait wait) {
+    private Target startRedis(String title, int replicas, Wait wait) {
         Store store = RedisStore.start(workspace, replicas, wait);
         versions.add(title + ": " + store.version());
-        return new Side(title, store, wait, 0);
+        return new Target(title, store, wait, 0);
     }
 
-    private List<Side> startBaselines(String jvmOptions) {
-        List<Side> sides = new ArrayList<>();
+    private List<Target> startBaselines(String jvmOptions) {
+        List<Target> targets = new ArrayList<>();
         for (Path launcher : plan.baselines()) {
-            String title = "Baseline " + (sides.size() + 1);
+            String title = "Baseline " + (targets.size() + 1);
             ServerProcess version = workspace.start("version", List.of(launcher.toString(), "--version"));
             version.awaitSuccess(VERSION_TIMEOUT);
             QuorateStore cluster = start(title, launcher);
@@ -141,30 +141,33 @@ public final class RedisBenchmark {
             }
             versions.add("%s: %s, with the same JVM options and warm-up"
                     .formatted(title, version.output().strip()));
-            sides.add(new Side(title, cluster, Wait.NOTHING, 0));
+            targets.add(new Target(title, cluster, Wait.NOTHING, 0));
         }
-        return sides;
+        return targets;
     }
 
     /** Returns the tuning options of a cluster's JVM, without the path of the unused AOT cache. */
     private static String jvmOptions(QuorateStore cluster) {
         return cluster.processes().getFirst().info().arguments().stream()
                 .flatMap(Stream::of)
-                .filter(word -> word.startsWith("-X") && !word.startsWith("-Xlog") && !word.startsWith("-XX:AOTCache="))
+                .filter(argument -> argument.startsWith("-X")
+                        && !argument.startsWith("-Xlog")
+                        && !argument.startsWith("-XX:AOTCache="))
                 .collect(Collectors.joining(" "));
     }
 
     /** Alternates between the stores, in reverse order in every second round, so that drift affects them equally. */
-    private void compare(RedisWorkload workload, List<Side> sides) {
+    private void compare(RedisWorkload workload, List<Target> targets) {
         events.accept("Warming up for %s…".formatted(workload));
-        for (Side side : sides) {
+        for (Target target : targets) {
             // Redis has no JIT compiler, and only needs its keys created.
-            Duration warmUp = side.store() instanceof QuorateStore ? plan.warmUp() : LEAD_IN;
-            measure(workload, side, 0, new Timing(warmUp, LEAD_IN, 0));
+            Duration warmUp = target.store() instanceof QuorateStore ? plan.warmUp() : SHORT_WARM_UP;
+            measure(workload, target, 0, new Timing(warmUp, SHORT_WARM_UP, 0));
         }
         for (int round = 1; round <= plan.rounds(); round++) {
-            for (Side side : round % 2 == 1 ? sides : sides.reversed()) {
-                RedisReport.Sample sample = measure(workload, side, round, new Timing(LEAD_IN, plan.measured(), 0));
+            for (Target target : round % 2 == 1 ? targets : targets.reversed()) {
+                RedisReport.Sample sample =
+                        measure(workload, target, round, new Timing(SHORT_WARM_UP, plan.measured(), 0));
                 if (sample.result().operations() == 0 || sample.result().missing() > 0) {
                     throw new IllegalStateException("The workload failed: " + sample.text());
                 }
@@ -173,83 +176,84 @@ public final class RedisBenchmark {
         }
     }
 
-    private RedisReport.Sample measure(RedisWorkload workload, Side side, int round, Timing timing) {
-        ResourceUsage usage = new ResourceUsage(side.store().processes());
-        LoadGenerator filled = side.store().generator(Subject.QUORATE);
+    private RedisReport.Sample measure(RedisWorkload workload, Target target, int round, Timing timing) {
+        ResourceUsage usage = new ResourceUsage(target.store().processes());
+        LoadGenerator filled = target.store().generator(Subject.QUORATE);
         LoadResult result = switch (workload) {
-            case SET -> runAndVerify(side, filled, WRITES, timing, usage);
+            case SET -> runAndVerify(target, filled, WRITES, timing, usage);
             case GET -> filled.run(READS, timing, usage);
-            case PUBLISH -> delivery(side, DeliveryLatency.Kind.PUBLISH).run(timing, usage);
-            case BLPOP -> delivery(side, DeliveryLatency.Kind.RPUSH).run(timing, usage);
-            case BULLMQ -> BullMq.measure(workspace, side.store(), timing, usage);
+            case PUBLISH -> delivery(target, DeliveryLatency.Kind.PUBLISH).run(timing, usage);
+            case BLPOP -> delivery(target, DeliveryLatency.Kind.RPUSH).run(timing, usage);
+            case BULLMQ -> BullMq.measure(workspace, target.store(), timing, usage);
             case LARGE_HSET ->
-                onFilled(side, RedisWrite.HSET, CollectionType.HASH, usage).run(WRITES, timing, usage);
+                onFilled(target, RedisWrite.HSET, CollectionType.HASH, usage).run(WRITES, timing, usage);
             case LARGE_LMOVE ->
-                onFilled(side, RedisWrite.LMOVE, CollectionType.LIST, usage).run(WRITES, timing, usage);
+                onFilled(target, RedisWrite.LMOVE, CollectionType.LIST, usage).run(WRITES, timing, usage);
             case LARGE_ZINCRBY ->
-                onFilled(side, RedisWrite.ZINCRBY, CollectionType.ZSET, usage).run(WRITES, timing, usage);
+                onFilled(target, RedisWrite.ZINCRBY, CollectionType.ZSET, usage).run(WRITES, timing, usage);
             case LARGE_ZRANK ->
-                onFilled(side, RedisWrite.ZRANK, CollectionType.ZSET, usage).run(WRITES, timing, usage);
+                onFilled(target, RedisWrite.ZRANK, CollectionType.ZSET, usage).run(WRITES, timing, usage);
             case HSET, LPUSH, SADD, ZADD ->
-                generator(side, RedisWrite.valueOf(workload.name()), 1).run(WRITES, timing, usage);
+                generator(target, RedisWrite.valueOf(workload.name()), 1).run(WRITES, timing, usage);
             case LPOP -> {
-                fillForPops(side, timing, usage);
-                yield generator(side, RedisWrite.LPOP, 1).run(WRITES, timing, usage);
+                fillForPops(target, timing, usage);
+                yield generator(target, RedisWrite.LPOP, 1).run(WRITES, timing, usage);
             }
-            case PIPELINE_SET -> runAndVerify(side, generator(side, RedisWrite.SET, 1), PIPELINE, timing, usage);
-            case PIPELINE_INCR -> generator(side, RedisWrite.INCR, 1).run(PIPELINE, timing, usage);
-            case LIMITER -> generator(side, RedisWrite.LIMITER, 0).run(WRITES, timing, usage);
+            case PIPELINE_SET -> runAndVerify(target, generator(target, RedisWrite.SET, 1), PIPELINE, timing, usage);
+            case PIPELINE_INCR -> generator(target, RedisWrite.INCR, 1).run(PIPELINE, timing, usage);
+            case LIMITER -> generator(target, RedisWrite.LIMITER, 0).run(WRITES, timing, usage);
         };
         usage.awaitIdle();
         return new RedisReport.Sample(
-                workload, side.title(), round, result, usage.micros() / (double) Math.max(1, result.operations()));
+                workload, target.title(), round, result, usage.micros() / (double) Math.max(1, result.operations()));
     }
 
-    private static DeliveryLatency delivery(Side side, DeliveryLatency.Kind kind) {
-        return new DeliveryLatency(kind, side.store().address(1), side.store().address(2));
+    private static DeliveryLatency delivery(Target target, DeliveryLatency.Kind kind) {
+        return new DeliveryLatency(
+                kind, target.store().address(1), target.store().address(2));
     }
 
-    private void fillForPops(Side side, Timing timing, ResourceUsage usage) {
+    private void fillForPops(Target target, Timing timing, ResourceUsage usage) {
         long millis = timing.warmUp().plus(timing.measured()).toMillis();
         long pops = millis * Runtime.getRuntime().availableProcessors() * MAX_POPS_PER_CORE_SECOND / 1_000;
-        try (Jedis redis = side.store().connect()) {
+        try (Jedis redis = target.store().connect()) {
             CollectionType.LIST.fill(redis, RedisWrite.LPOP.name(), Math.toIntExact(pops), workspace.content());
         }
         usage.awaitIdle();
     }
 
-    /** Returns a generator for a collection of the side's size, which is filled at its first use. */
-    private LoadGenerator onFilled(Side side, RedisWrite write, CollectionType type, ResourceUsage usage) {
-        String key = type + "-" + side.elements();
-        try (Jedis redis = side.store().connect()) {
+    /** Returns a generator for a collection of the target's size, which is filled at its first use. */
+    private LoadGenerator onFilled(Target target, RedisWrite write, CollectionType type, ResourceUsage usage) {
+        String key = type + "-" + target.elements();
+        try (Jedis redis = target.store().connect()) {
             if (!redis.exists(key)) {
-                events.accept("Filling a %s with %,d elements…".formatted(type, side.elements()));
+                events.accept("Filling a %s with %,d elements…".formatted(type, target.elements()));
                 // The shortest value is the member of the same number.
                 Content content = type == CollectionType.ZSET ? new Content(Content.STAMP_BYTES) : workspace.content();
-                type.fill(redis, key, side.elements(), content);
+                type.fill(redis, key, target.elements(), content);
                 usage.awaitIdle();
             }
         }
-        return generator(side, write, 1, key, side.elements());
+        return generator(target, write, 1, key, target.elements());
     }
 
-    private LoadGenerator generator(Side side, RedisWrite write, int database) {
-        return generator(side, write, database, write.name(), workspace.keys());
+    private LoadGenerator generator(Target target, RedisWrite write, int database) {
+        return generator(target, write, database, write.name(), workspace.keys());
     }
 
-    private LoadGenerator generator(Side side, RedisWrite write, int database, String collection, int keys) {
-        return side.store()
+    private LoadGenerator generator(Target target, RedisWrite write, int database, String collection, int keys) {
+        return target.store()
                 .generator(Subject.QUORATE)
                 .withOwnKeys(
-                        slots ->
-                                new RedisWire(workspace.content(), side.acknowledgement(), write, database, collection),
+                        slots -> new RedisCodec(
+                                workspace.content(), target.acknowledgement(), write, database, collection),
                         keys);
     }
 
     private static LoadResult runAndVerify(
-            Side side, LoadGenerator generator, Load load, Timing timing, ResourceUsage usage) {
+            Target target, LoadGenerator generator, Load load, Timing timing, ResourceUsage usage) {
         LoadResult result = generator.run(load, timing, usage);
-        InterleavedRounds.verifyWrites(side.title(), generator);
+        InterleavedRounds.verifyWrites(target.title(), generator);
         return result;
     }
 }

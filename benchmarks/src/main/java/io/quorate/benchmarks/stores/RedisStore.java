@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.load.WireFactory;
-import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetAddress;
@@ -42,9 +42,11 @@ final class RedisStore {
         }
         processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == replicas);
         Routing routing = Routing.any(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        WireFactory wires = slots -> new RedisWire(workspace.content(), wait);
+        CodecFactory codecFactory = slots -> new RedisCodec(workspace.content(), wait);
         return new ExternalStore(
-                version(program, replicas, wait), processes, LoadGenerator.over(routing, wires, workspace.keys()));
+                version(program, replicas, wait),
+                processes,
+                LoadGenerator.over(routing, codecFactory, workspace.keys()));
     }
 
     /** Returns the strongest guarantee that the installed server offers with replicas. */

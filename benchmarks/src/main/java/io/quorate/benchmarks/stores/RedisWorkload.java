@@ -5,45 +5,45 @@ import java.util.Locale;
 
 /** The workloads of {@code bench redis}, in the order in which they run. */
 public enum RedisWorkload {
-    SET(Rival.BASELINES, "`SET` of random keys in database 0; 64 connections"),
-    GET(Rival.BASELINES, "`GET` of random keys in database 0; 64 connections"),
+    SET(Reference.BASELINES, "`SET` of random keys in database 0; 64 connections"),
+    GET(Reference.BASELINES, "`GET` of random keys in database 0; 64 connections"),
     PUBLISH(
-            Rival.NONE,
+            Reference.NONE,
             "from `PUBLISH` at one worker to delivery at another; %d channels in turn, one message at a time, %d ms apart"
                     .formatted(DeliveryLatency.CHANNELS, DeliveryLatency.PAUSE.toMillis())),
     BLPOP(
-            Rival.NONE,
+            Reference.NONE,
             "from `RPUSH` at one worker to the reply of a `BLPOP` that has blocked at another for %d ms; %d lists of database 0 in turn"
                     .formatted(DeliveryLatency.PAUSE.toMillis(), DeliveryLatency.CHANNELS)),
-    PIPELINE_SET(Rival.STANDALONE, "`SET` of random keys in database 1; one connection, 1,000 commands in flight"),
-    PIPELINE_INCR(Rival.STANDALONE, "`INCR` of one key in database 1; one connection, 1,000 commands in flight"),
+    PIPELINE_SET(Reference.STANDALONE, "`SET` of random keys in database 1; one connection, 1,000 commands in flight"),
+    PIPELINE_INCR(Reference.STANDALONE, "`INCR` of one key in database 1; one connection, 1,000 commands in flight"),
     BULLMQ(
-            Rival.ASYNCHRONOUS,
+            Reference.ASYNCHRONOUS,
             "completed BullMQ jobs in database 1; one Node.js process adds them one by one, 64 at a time, and runs them"
                     + " with a concurrency of 64; the latency is that of `add`"),
-    LARGE_HSET(Rival.SMALL, "`HSET` of a random existing field of one hash in database 1; 64 connections"),
-    LARGE_LMOVE(Rival.SMALL, "`LMOVE` from the head of one list in database 1 to its tail; 64 connections"),
-    LARGE_ZINCRBY(Rival.SMALL, "`ZINCRBY` of a random member of one sorted set in database 1; 64 connections"),
-    LARGE_ZRANK(Rival.SMALL, "`ZRANK` of a random member of the same sorted set; 64 connections"),
+    LARGE_HSET(Reference.SMALL, "`HSET` of a random existing field of one hash in database 1; 64 connections"),
+    LARGE_LMOVE(Reference.SMALL, "`LMOVE` from the head of one list in database 1 to its tail; 64 connections"),
+    LARGE_ZINCRBY(Reference.SMALL, "`ZINCRBY` of a random member of one sorted set in database 1; 64 connections"),
+    LARGE_ZRANK(Reference.SMALL, "`ZRANK` of a random member of the same sorted set; 64 connections"),
     HSET(
-            Rival.REPLICATED,
+            Reference.REPLICATED,
             "`HSET` of one hash in database 1, with as many random fields as there are keys; 64 connections"),
-    LPUSH(Rival.REPLICATED, "`LPUSH` to one list in database 1; 64 connections"),
+    LPUSH(Reference.REPLICATED, "`LPUSH` to one list in database 1; 64 connections"),
     LPOP(
-            Rival.REPLICATED,
+            Reference.REPLICATED,
             "`LPOP` from one filled list in database 1, where a nil reply fails the run; 64 connections"),
-    SADD(Rival.REPLICATED, "`SADD` of new random members to one set in database 1; 64 connections"),
+    SADD(Reference.REPLICATED, "`SADD` of new random members to one set in database 1; 64 connections"),
     ZADD(
-            Rival.REPLICATED,
+            Reference.REPLICATED,
             "`ZADD` of random scores to one sorted set in database 1, with as many random members as there are keys; 64 connections"),
     /** Runs last, because its keys expire in the background. */
     LIMITER(
-            Rival.REPLICATED,
+            Reference.REPLICATED,
             "`EVALSHA` of a rate limiter (`INCR`, `PEXPIRE` of a new key, `PTTL`) on random keys in database 0; 64"
                     + " connections; Redis or Valkey has two replicas");
 
     /** What a workload compares Quorate with. */
-    enum Rival {
+    enum Reference {
         /** Earlier builds of Quorate. */
         BASELINES,
         NONE,
@@ -57,16 +57,16 @@ public enum RedisWorkload {
         REPLICATED
     }
 
-    private final Rival rival;
+    private final Reference reference;
     private final String description;
 
-    RedisWorkload(Rival rival, String description) {
-        this.rival = rival;
+    RedisWorkload(Reference reference, String description) {
+        this.reference = reference;
         this.description = description;
     }
 
-    Rival rival() {
-        return rival;
+    Reference reference() {
+        return reference;
     }
 
     /** The description in reports. */

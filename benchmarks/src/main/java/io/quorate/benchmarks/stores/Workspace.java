@@ -20,8 +20,8 @@ public final class Workspace implements AutoCloseable {
     private final int keys;
     private final Ports ports = new Ports();
     private final List<ServerProcess> started = new ArrayList<>();
-    private final Thread onInterrupt = new Thread(this::end, "bench-cleanup");
-    private boolean ended;
+    private final Thread shutdownHook = new Thread(this::cleanUp, "bench-cleanup");
+    private boolean cleanedUp;
 
     /**
      * @param directory the directory for data and logs, on a real disk; deleted on close
@@ -31,7 +31,7 @@ public final class Workspace implements AutoCloseable {
         this.directory = directory;
         this.content = content;
         this.keys = keys;
-        Runtime.getRuntime().addShutdownHook(onInterrupt);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     public Path directory() {
@@ -52,7 +52,7 @@ public final class Workspace implements AutoCloseable {
 
     /** Starts a server in a new subdirectory. */
     synchronized ServerProcess start(String name, List<String> command) {
-        if (ended) {
+        if (cleanedUp) {
             throw new IllegalStateException("Interrupted.");
         }
         try {
@@ -66,11 +66,11 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** Stops all servers and deletes their files. */
-    private synchronized void end() {
-        if (ended) {
+    private synchronized void cleanUp() {
+        if (cleanedUp) {
             return;
         }
-        ended = true;
+        cleanedUp = true;
         started.forEach(ServerProcess::close);
         try (Stream<Path> found = Files.walk(directory)) {
             for (Path file : found.sorted(Comparator.reverseOrder()).toList()) {
@@ -83,10 +83,10 @@ public final class Workspace implements AutoCloseable {
 
     @Override
     public void close() {
-        end();
+        cleanUp();
         try {
-            Runtime.getRuntime().removeShutdownHook(onInterrupt);
-        } catch (IllegalStateException alreadyEnding) {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+        } catch (IllegalStateException shuttingDown) {
             // The JVM is shutting down, and the hook has nothing left to do.
         }
     }

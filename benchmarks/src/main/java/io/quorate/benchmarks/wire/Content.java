@@ -19,7 +19,7 @@ public final class Content {
     /** The result of a read that found no stamped value. */
     public static final long NO_STAMP = -1;
 
-    private static final byte[] KEY_BEGIN = "key-".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] KEY_PREFIX = "key-".getBytes(StandardCharsets.US_ASCII);
     private static final int KEY_DIGITS = KEY_BYTES - 4;
     private static final byte[] HEXADECIMAL = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
@@ -48,14 +48,14 @@ public final class Content {
     }
 
     public static void key(ByteBuffer out, int key) {
-        out.put(KEY_BEGIN);
+        out.put(KEY_PREFIX);
         digits(out, key, KEY_DIGITS);
     }
 
     /** Writes the common prefix of a block of 100 consecutive keys. */
-    static void hundred(ByteBuffer out, int hundred) {
-        out.put(KEY_BEGIN);
-        digits(out, hundred, KEY_DIGITS - 2);
+    static void blockPrefix(ByteBuffer out, int block) {
+        out.put(KEY_PREFIX);
+        digits(out, block, KEY_DIGITS - 2);
     }
 
     private static void digits(ByteBuffer out, int number, int count) {

@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 final class HeaderFields {
     private static final byte METHOD_POST = (byte) 0x83;
     private static final byte SCHEME_HTTP = (byte) 0x86;
-    private static final int LITERAL_KEPT = 0x40;
+    private static final int LITERAL_WITH_INDEXING = 0x40;
     private static final int INDEXED = 0x80;
-    private static final int FIRST_OWN_INDEX = 62;
+    private static final int FIRST_DYNAMIC_INDEX = 62;
 
     /** Indexes into the static table. */
     private static final int AUTHORITY = 1;
@@ -59,10 +59,10 @@ final class HeaderFields {
 
         void write(ByteBuffer out) {
             if (addedAs > 0) {
-                out.put((byte) (INDEXED | (FIRST_OWN_INDEX + added - addedAs)));
+                out.put((byte) (INDEXED | (FIRST_DYNAMIC_INDEX + added - addedAs)));
                 return;
             }
-            out.put((byte) (LITERAL_KEPT | nameIndex));
+            out.put((byte) (LITERAL_WITH_INDEXING | nameIndex));
             if (nameIndex == NO_NAME) {
                 out.put((byte) name.length).put(name);
             }

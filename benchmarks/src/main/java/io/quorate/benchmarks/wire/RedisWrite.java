@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The command that a {@link RedisWire} sends for a write. The commands on collections all use one key. */
+/** The command that a {@link RedisCodec} sends for a write. The commands on collections all use one key. */
 public enum RedisWrite {
     SET("+"),
     /** {@code INCR} of one key, which no other connection may change. */

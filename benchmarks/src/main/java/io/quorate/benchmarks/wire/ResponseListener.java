@@ -13,5 +13,5 @@ public interface ResponseListener {
     void missing(long number);
 
     /** A request failed or has an unknown outcome. */
-    void failed(long number, String why);
+    void failed(long number, String error);
 }

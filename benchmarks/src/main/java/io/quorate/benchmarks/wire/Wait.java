@@ -21,7 +21,7 @@ public enum Wait {
     }
 
     byte[] bytes() {
-        return command.isEmpty() ? new byte[0] : RedisWire.command(command.split(" ", -1));
+        return command.isEmpty() ? new byte[0] : RedisCodec.command(command.split(" ", -1));
     }
 
     /** Returns the first character of each line of a successful reply. */

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +29,7 @@ class LoadConnectionTest {
                     (InetSocketAddress) silent.getLocalSocketAddress(),
                     channel.register(selector, SelectionKey.OP_READ),
                     Load.parse("put:1x1000"),
-                    slots -> new RedisWire(new Content(16), Wait.NOTHING),
+                    slots -> new RedisCodec(new Content(16), Wait.NOTHING),
                     new FillWorkload(new WriteTracker(2_000, 0)));
 
             connection.sendRequests();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.benchmarks.LoopbackStore;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -103,6 +103,6 @@ class LoadGeneratorTest {
     }
 
     private static LoadGenerator generator(InetSocketAddress address) {
-        return LoadGenerator.over(Routing.any(List.of(address)), slots -> new RedisWire(CONTENT, Wait.NOTHING), KEYS);
+        return LoadGenerator.over(Routing.any(List.of(address)), slots -> new RedisCodec(CONTENT, Wait.NOTHING), KEYS);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 class MicroMainTest {
     @Test
     void theCallersOptionsOverrideTheDefaults() {
-        assertThat(MicroMain.completed(List.of("-f", "3", "Replica")))
+        assertThat(MicroMain.withDefaults(List.of("-f", "3", "Replica")))
                 .startsWith("-f", "3", "Replica")
                 .containsOnlyOnce("-f")
                 .contains("-prof", "gc");

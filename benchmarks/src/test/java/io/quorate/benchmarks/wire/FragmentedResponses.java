@@ -10,13 +10,13 @@ final class FragmentedResponses {
     private FragmentedResponses() {}
 
     /** Returns the control frames that the codec wrote in response. */
-    static byte[] read(Wire wire, byte[] sent, int chunkBytes, ResponseListener responses) {
+    static byte[] read(Codec codec, byte[] sent, int chunkBytes, ResponseListener responses) {
         ByteBuffer in = ByteBuffer.allocate(CAPACITY);
         ByteBuffer out = ByteBuffer.allocate(CAPACITY);
         for (int at = 0; at < sent.length; at += chunkBytes) {
             in.put(sent, at, Math.min(chunkBytes, sent.length - at));
             in.flip();
-            wire.read(in, out, responses);
+            codec.read(in, out, responses);
             in.compact();
         }
         return written(out);

@@ -24,7 +24,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
     /** Fills an element up to its size. */
     static final String PADDING = "~";
 
-    /** Publishes its first argument. The others are commands, each preceded by its number of words. */
+    /** Publishes its first argument. The others are commands, each preceded by its number of arguments. */
     static final RunRequest.Script SCRIPT = RedisCall.script("""
             local replies, at = {redis.call('PUBLISH', 'changes', ARGV[1])}, 2
             while at <= #ARGV do
@@ -52,12 +52,13 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
                     Stream.concat(Stream.of(List.of("PUBLISH", "changes", token)), commands.stream());
             return new Unit(all.map(CollectionCall::arguments).toList(), true, Map.of());
         }
-        List<String> words = new ArrayList<>(List.of("EVALSHA", SCRIPT.sha1().toString(), "0", token));
+        List<String> arguments =
+                new ArrayList<>(List.of("EVALSHA", SCRIPT.sha1().toString(), "0", token));
         for (List<String> command : commands) {
-            words.add(Integer.toString(command.size()));
-            words.addAll(command);
+            arguments.add(Integer.toString(command.size()));
+            arguments.addAll(command);
         }
-        return Unit.of(arguments(words));
+        return Unit.of(arguments(arguments));
     }
 
     /** Runs the call on the model, and returns the expected reply. That of a write begins with the reply to PUBLISH. */
@@ -87,11 +88,11 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
         };
     }
 
-    static boolean isElement(String word) {
-        return word.startsWith(ELEMENT_PREFIX);
+    static boolean isElement(String argument) {
+        return argument.startsWith(ELEMENT_PREFIX);
     }
 
-    static Arguments arguments(List<String> words) {
-        return new Arguments(words.stream().map(Bytes::utf8).toList());
+    static Arguments arguments(List<String> arguments) {
+        return new Arguments(arguments.stream().map(Bytes::utf8).toList());
     }
 }

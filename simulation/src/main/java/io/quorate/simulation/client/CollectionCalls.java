@@ -115,15 +115,15 @@ final class CollectionCalls {
     }
 
     private static WriteRequest httpWrite(CollectionCall call) {
-        List<String> words = call.commands().getFirst();
-        Bytes key = Bytes.utf8(words.get(1));
+        List<String> command = call.commands().getFirst();
+        Bytes key = Bytes.utf8(command.get(1));
         Value token = Value.raw(Bytes.utf8(call.token()), "");
         Command storeToken = new Command.Put(TOKEN_KEY, token);
-        if (words.getFirst().equals("DEL")) {
+        if (command.getFirst().equals("DEL")) {
             return new WriteRequest(List.of(new Command.Delete(key), storeToken), Optional.empty());
         }
-        Lifetime ttl = new Lifetime.For(Long.parseLong(words.getLast()));
-        return words.getFirst().equals("SET")
+        Lifetime ttl = new Lifetime.For(Long.parseLong(command.getLast()));
+        return command.getFirst().equals("SET")
                 ? WriteRequest.of(new Command.Put(key, token, Condition.ALWAYS, ttl))
                 : new WriteRequest(
                         List.of(new Command.Retime(key, ttl, Condition.ALWAYS), storeToken), Optional.empty());

@@ -90,11 +90,11 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     /** @param state returns the unexpired record of a stored key */
     Result expected(Function<Bytes, Optional<Record>> state, long logTimeMillis) {
         Optional<Record> before = state.apply(storedKey());
-        Stored lasting = new Stored(token, Record.NEVER);
+        Stored persistent = new Stored(token, Record.NEVER);
         return switch (kind) {
             case GET -> withoutEffect(value(before));
-            case SET -> new Result(Reply.OK, Map.of(storedKey(), lasting), false);
-            case SWAP -> new Result(value(before), Map.of(storedKey(), lasting), false);
+            case SET -> new Result(Reply.OK, Map.of(storedKey(), persistent), false);
+            case SWAP -> new Result(value(before), Map.of(storedKey(), persistent), false);
             case LOCK ->
                 before.isPresent()
                         ? withoutEffect(Reply.NULL)
@@ -107,14 +107,14 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
                 Bytes derived = related(Long.toString(count % 2));
                 yield new Result(
                         new Reply.Array(List.of(new Reply.Int(count), value(state.apply(derived)))),
-                        Map.of(storedKey(), new Stored(Long.toString(count), expiresMillis), derived, lasting),
+                        Map.of(storedKey(), new Stored(Long.toString(count), expiresMillis), derived, persistent),
                         true);
             }
             case TRANSACTION ->
                 before.map(Record::revision).orElse(Revision.NONE).equals(watched)
                         ? new Result(
                                 new Reply.Array(List.of(value(before), Reply.OK)),
-                                Map.of(storedKey(), lasting, related("copy"), lasting),
+                                Map.of(storedKey(), persistent, related("copy"), persistent),
                                 false)
                         : withoutEffect(new Reply.NullArray());
             case PUBLISH -> new Result(Reply.ZERO, Map.of(), true);
@@ -138,8 +138,8 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
         return record.value().bytes().toString();
     }
 
-    private static Arguments command(String... words) {
-        return new Arguments(Stream.of(words).map(Bytes::utf8).toList());
+    private static Arguments command(String... arguments) {
+        return new Arguments(Stream.of(arguments).map(Bytes::utf8).toList());
     }
 
     static RunRequest.Script script(String source) {

@@ -46,10 +46,10 @@ final class RedisConnections {
         final long processEpoch;
         boolean isIdle = true;
 
-        /** Where the leaders say that the last message is. */
+        /** The position of the last message, as reported by the leaders. */
         Optional<Publication.Predecessor> lastPublished = Optional.empty();
 
-        /** Where the last acknowledged message really is. */
+        /** The actual position of the last acknowledged message. */
         Optional<MessageFeed.Delivery> lastMessage = Optional.empty();
 
         Connection(SimulatedWorker worker) {

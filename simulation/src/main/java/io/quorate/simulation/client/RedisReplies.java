@@ -119,7 +119,8 @@ final class RedisReplies {
         return call.expected(key -> log.visible(key, state / 2, logTimeMillis), logTimeMillis);
     }
 
-    private Violation violation(Invariant invariant, RedisCall call, Reply reply, String why) {
-        return new Violation(invariant, "partition %d: %s returned %s, but %s".formatted(partition, call, reply, why));
+    private Violation violation(Invariant invariant, RedisCall call, Reply reply, String reason) {
+        return new Violation(
+                invariant, "partition %d: %s returned %s, but %s".formatted(partition, call, reply, reason));
     }
 }

@@ -127,7 +127,7 @@ final class RedisSubscriber {
         if (committed.lastIndexOf(delivery) < 0) {
             throw violation(delivery, "which is not committed");
         }
-        if (!isOwed(delivery)) {
+        if (!mustDeliver(delivery)) {
             return;
         }
         Optional<MessageFeed.Delivery> expected = next(partition);
@@ -145,20 +145,20 @@ final class RedisSubscriber {
         }
     }
 
-    private boolean isOwed(MessageFeed.Delivery message) {
+    private boolean mustDeliver(MessageFeed.Delivery message) {
         return !subscribedAfter.isEmpty() && message.index() > subscribedAfter.get(message.partition());
     }
 
-    /** Returns the partition's first message that is owed and not delivered. */
+    /** Returns the partition's first message that must be delivered and has not been. */
     private Optional<MessageFeed.Delivery> next(int partition) {
         List<MessageFeed.Delivery> committed = effects.get(partition).messages();
         return passed[partition] < committed.size() ? Optional.of(committed.get(passed[partition])) : Optional.empty();
     }
 
-    private static Violation violation(MessageFeed.Delivery delivery, String why) {
+    private static Violation violation(MessageFeed.Delivery delivery, String reason) {
         return new Violation(
                 Invariant.MESSAGES_ARRIVE_IN_ORDER,
-                "partition %d: a subscriber received %s, %s".formatted(delivery.partition(), delivery, why));
+                "partition %d: a subscriber received %s, %s".formatted(delivery.partition(), delivery, reason));
     }
 
     /** Checks that, without faults, a connected subscriber receives every committed message. */

@@ -23,12 +23,12 @@ record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRule
     @Override
     public boolean fenceIsComplete(PartitionState partition, Set<Member> replied, Predicate<Member> lost) {
         return (is(InjectedBug.SKIP_THE_FENCE) && !replied.isEmpty())
-                || (is(InjectedBug.FENCE_WITH_TOO_FEW) && almostReplied(partition, replied))
+                || (is(InjectedBug.FENCE_WITH_TOO_FEW) && allButOneReplied(partition, replied))
                 || (is(InjectedBug.FENCE_ONE_CONFIGURATION) && lastReplied(partition, replied))
                 || STANDARD.fenceIsComplete(partition, replied, lost);
     }
 
-    private static boolean almostReplied(PartitionState partition, Set<Member> replied) {
+    private static boolean allButOneReplied(PartitionState partition, Set<Member> replied) {
         return partition.retained().stream()
                 .map(RetainedConfiguration::configuration)
                 .allMatch(each -> ControllerRules.count(each, replied) >= Math.max(1, each.fenceQuorum() - 1));

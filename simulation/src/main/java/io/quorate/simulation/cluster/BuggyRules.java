@@ -8,7 +8,7 @@ import io.quorate.core.replica.rules.Rules;
 
 /** The replica rules with one injected bug. */
 record BuggyRules(InjectedBug bug) implements Rules {
-    private static final int TOO_LONG = 8;
+    private static final int LEASE_FACTOR = 8;
 
     private boolean is(InjectedBug candidate) {
         return bug == candidate;
@@ -48,7 +48,7 @@ record BuggyRules(InjectedBug bug) implements Rules {
 
     @Override
     public boolean leaseHolds(long confirmedAt, long nowNanos, long leaseNanos) {
-        long trusted = is(InjectedBug.LEASE_LONGER_THAN_PROMISED) ? TOO_LONG * leaseNanos : leaseNanos;
+        long trusted = is(InjectedBug.LEASE_LONGER_THAN_PROMISED) ? LEASE_FACTOR * leaseNanos : leaseNanos;
         return STANDARD.leaseHolds(confirmedAt, nowNanos, trusted);
     }
 

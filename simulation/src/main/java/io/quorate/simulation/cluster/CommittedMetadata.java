@@ -30,24 +30,24 @@ final class CommittedMetadata {
         }
         changes.partitions().stream()
                 .forEach(number -> state.partition(number).ifPresent(now -> {
-                    PartitionState was = before.put(number, now);
-                    if (was != null) {
-                        compare(was, now);
+                    PartitionState previous = before.put(number, now);
+                    if (previous != null) {
+                        compare(previous, now);
                     }
                 }));
         return changes;
     }
 
-    private void compare(PartitionState was, PartitionState now) {
-        if (now.term() > was.term() && was.elected().isEmpty()) {
+    private void compare(PartitionState previous, PartitionState now) {
+        if (now.term() > previous.term() && previous.elected().isEmpty()) {
             coverage.record(Coverage.RareEvent.TERM_WITHOUT_LEADER);
         }
-        if (now.term() > was.term() && was.elected().isPresent() && !was.established()) {
+        if (now.term() > previous.term() && previous.elected().isPresent() && !previous.established()) {
             coverage.record(Coverage.RareEvent.LEADER_NEVER_ESTABLISHED);
         }
-        if (was.move().isPresent() && now.move().isEmpty()) {
+        if (previous.move().isPresent() && now.move().isEmpty()) {
             coverage.record(
-                    now.established() && was.inLastPhase()
+                    now.established() && previous.inLastPhase()
                             ? Coverage.RareEvent.REPLACEMENT_DONE
                             : Coverage.RareEvent.REPLACEMENT_ABORTED);
         }

@@ -190,12 +190,12 @@ public final class SimulatedControllers {
         if (active.isEmpty() || !hasMajority() || stale) {
             return;
         }
-        List<SimulatedController> fresh =
+        List<SimulatedController> added =
                 Stream.generate(this::newController).limit(joining).toList();
-        fresh.stream().filter(_ -> started).forEach(SimulatedController::start);
+        added.stream().filter(_ -> started).forEach(SimulatedController::start);
         List<SimulatedController> next = new ArrayList<>(controllers);
         next.removeAll(leaving);
-        next.addAll(fresh);
+        next.addAll(added);
         SortedMap<String, Software> releases = releasesOf(
                 next,
                 each -> cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD)
@@ -207,7 +207,7 @@ public final class SimulatedControllers {
                         || new GroupChange(ids(), releases.keySet())
                                 .problem(committedState().level(), releases)
                                 .isPresent())) {
-            fresh.forEach(SimulatedController::crash);
+            added.forEach(SimulatedController::crash);
             return;
         }
         cluster.coverage()

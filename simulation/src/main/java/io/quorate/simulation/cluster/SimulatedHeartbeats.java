@@ -81,7 +81,7 @@ final class SimulatedHeartbeats {
         });
     }
 
-    void refusedConnection(String other) {
+    void onConnectionRefused(String other) {
         if (unreachable.add(other)) {
             sendSoon();
         }
@@ -110,10 +110,10 @@ final class SimulatedHeartbeats {
     private void exchange(SimulatedController controller, Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
         time.publish(new Event.HeartbeatSent(worker.id, controller.id));
         if (cluster.network.reaches(worker.id, controller.id)) {
-            Consumer<HeartbeatResponse> back = cluster.network.isCut(controller.id, worker.id)
+            Consumer<HeartbeatResponse> reply = cluster.network.isCut(controller.id, worker.id)
                     ? _ -> {}
                     : response -> deliver(controller.id, worker.id, () -> callback.accept(response));
-            deliver(worker.id, controller.id, () -> controller.heartbeat(heartbeat, back));
+            deliver(worker.id, controller.id, () -> controller.heartbeat(heartbeat, reply));
         }
     }
 

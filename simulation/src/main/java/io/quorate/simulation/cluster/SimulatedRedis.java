@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Gives one process of a worker the production Lua engine, and a store that often cannot be read at once. */
+/** Gives one process of a worker the production Lua engine, and a store whose reads often would block. */
 final class SimulatedRedis implements RedisEnvironment {
 
     /** The share of reads that are slow in a run with Redis clients. */
-    static final double NOT_NOW = 0.3;
+    static final double SLOW_READ_PROBABILITY = 0.3;
 
     private final Supplier<SimulatedDisk> disk;
     private final BooleanSupplier isSlow;

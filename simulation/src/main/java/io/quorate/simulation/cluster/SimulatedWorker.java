@@ -182,7 +182,8 @@ public final class SimulatedWorker {
                 disk.recover(cluster::recovers),
                 now());
         core.attach(new SimulatedRedis(
-                this::disk, () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.NOT_NOW)));
+                this::disk,
+                () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
         cluster.network.connect(id, this::receive);
         cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {
@@ -240,7 +241,7 @@ public final class SimulatedWorker {
         cluster.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
         cluster.workers().forEach(other -> {
             other.submit(running -> running.linkDown(id, other.now()));
-            other.heartbeats.refusedConnection(id);
+            other.heartbeats.onConnectionRefused(id);
         });
     }
 

@@ -361,7 +361,7 @@ public final class FaultInjector {
             startIfDown(worker);
             worker.disk().damaged().forEach(partition -> worker.submit(core -> core.damaged(partition, worker.now())));
         });
-        links.announceAll();
+        links.notifyLinksUp();
         cluster.controllers().all().stream()
                 .filter(controller -> !controller.isUp())
                 .forEach(SimulatedController::start);

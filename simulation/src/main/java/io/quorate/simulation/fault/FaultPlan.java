@@ -31,11 +31,11 @@ public record FaultPlan(
         boolean drift) {
     private static final long SALT = 0x51_0D_A7E5L;
     private static final long RARE_SALT = 0x57_0E_DA_3AL;
-    private static final double SHARE_OF_KINDS = 0.6;
-    private static final double SHARE_OF_RARE = 0.4;
+    private static final double KIND_PROBABILITY = 0.6;
+    private static final double RARE_PROBABILITY = 0.4;
     private static final long MAX_GROUP_NANOS = 200_000 * Now.NANOS_PER_MILLI;
     private static final long MAX_RARE_NANOS = 20_000 * Now.NANOS_PER_MILLI;
-    private static final double SHARE_OF_TARGETED = 0.3;
+    private static final double TARGETED_PROBABILITY = 0.3;
 
     /** The faults that are most likely to expose bugs when they interrupt a protocol step. */
     private static final Set<FaultKind> TARGETABLE = EnumSet.of(
@@ -93,7 +93,7 @@ public record FaultPlan(
         RandomGenerator random = generator(seed ^ SALT);
         Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
         for (FaultKind kind : FaultKind.values()) {
-            if (kind.weight() > 0 && random.nextDouble() < SHARE_OF_KINDS) {
+            if (kind.weight() > 0 && random.nextDouble() < KIND_PROBABILITY) {
                 kinds.add(kind);
             }
         }
@@ -124,7 +124,7 @@ public record FaultPlan(
     /** Plans, in some runs, a kind of fault that is rare because recovery from it takes long. */
     private static void planRare(
             FaultKind kind, long maxPauseNanos, RandomGenerator random, long nanos, List<Planned> planned) {
-        if (random.nextDouble() >= SHARE_OF_RARE) {
+        if (random.nextDouble() >= RARE_PROBABILITY) {
             return;
         }
         for (long at = random.nextLong(maxPauseNanos); at < nanos; at += random.nextLong(maxPauseNanos)) {
@@ -138,7 +138,7 @@ public record FaultPlan(
 
     private static Optional<Step> trigger(FaultKind kind, RandomGenerator random) {
         boolean targeted = kind == FaultKind.CRASH_OTHERS
-                || (random.nextDouble() < SHARE_OF_TARGETED && TARGETABLE.contains(kind));
+                || (random.nextDouble() < TARGETED_PROBABILITY && TARGETABLE.contains(kind));
         List<Step> triggers = kind.isClusterWide() ? CONTROLLER_TRIGGERS : WORKER_TRIGGERS;
         return targeted ? Optional.of(triggers.get(random.nextInt(triggers.size()))) : Optional.empty();
     }

@@ -78,11 +78,11 @@ final class LinkFaults {
                     cluster.network.repair(other, one);
                 }
             }
-            announceAll();
+            notifyLinksUp();
         });
     }
 
-    void announceAll() {
+    void notifyLinksUp() {
         for (SimulatedWorker one : cluster.workers()) {
             for (SimulatedWorker other : cluster.workers()) {
                 if (one != other && cluster.network.reaches(one.id, other.id)) {

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 public final class Operator {
     private static final long POLL_NANOS = 500 * Now.NANOS_PER_MILLI;
     private static final int MAX_DRAIN_POLLS = 60;
-    private static final double SHARE_ROLLED_BACK = 0.3;
+    private static final double ROLLBACK_PROBABILITY = 0.3;
 
     private final SimulatedCluster cluster;
     private final SimulatedControllers controllers;
@@ -93,9 +93,9 @@ public final class Operator {
                 return true;
             }
             if (active().filter(this::seesOlderNodes).isPresent()) {
-                boolean back = random.nextDouble() < SHARE_ROLLED_BACK;
-                List<String> among = back ? all : older;
-                String process = among.get(random.nextInt(among.size()));
+                boolean rollBack = random.nextDouble() < ROLLBACK_PROBABILITY;
+                List<String> candidates = rollBack ? all : older;
+                String process = candidates.get(random.nextInt(candidates.size()));
                 if (!releases.upgrade(process)) {
                     releases.rollBack(process);
                     cluster.coverage().record(Coverage.RareEvent.UPGRADE_ROLLED_BACK);

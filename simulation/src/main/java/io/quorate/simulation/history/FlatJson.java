@@ -125,15 +125,15 @@ final class FlatJson {
         while (at < text.length() && (Character.isLetterOrDigit(text.charAt(at)) || text.charAt(at) == '-')) {
             at++;
         }
-        String word = text.substring(from, at);
-        if (word.equals("true") || word.equals("false")) {
-            return Boolean.valueOf(word);
+        String token = text.substring(from, at);
+        if (token.equals("true") || token.equals("false")) {
+            return Boolean.valueOf(token);
         }
-        if (word.matches("-?(0|[1-9][0-9]{0,18})")) {
+        if (token.matches("-?(0|[1-9][0-9]{0,18})")) {
             try {
-                return Long.valueOf(word);
+                return Long.valueOf(token);
             } catch (NumberFormatException tooLarge) {
-                throw syntaxError(word + " is too large");
+                throw syntaxError(token + " is too large");
             }
         }
         throw syntaxError("expected a string, an integer, true or false");

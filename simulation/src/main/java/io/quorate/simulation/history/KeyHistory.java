@@ -39,7 +39,7 @@ final class KeyHistory {
                 .sorted(byStart)
                 .toList();
         this.optional = operations.stream()
-                .filter(Operation::isUndecidedWrite)
+                .filter(Operation::isIndeterminateWrite)
                 .sorted(byStart)
                 .toList();
         prepare();
@@ -110,7 +110,7 @@ final class KeyHistory {
         Optional<Revision> revision = operation.result() instanceof Result.ConditionFailed
                 ? Optional.empty()
                 : own.or(() -> value.map(revealed::get));
-        boolean neverRead = operation.isUndecidedWrite()
+        boolean neverRead = operation.isIndeterminateWrite()
                 && value.filter(put -> !read.contains(put)).isPresent();
         Call call = neverRead
                 ? unread.map(put -> storing(operation.call(), put)).orElse(operation.call())

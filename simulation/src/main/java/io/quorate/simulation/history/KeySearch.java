@@ -36,7 +36,7 @@ final class KeySearch {
     private record Configuration(int completedBefore, BitSet completed, BitSet optional, KeyState state) {}
 
     private enum Kind {
-        DECIDED,
+        COMPLETED,
         OPTIONAL,
         OBSERVER
     }
@@ -127,7 +127,7 @@ final class KeySearch {
             Optional<KeyState> next = state.after(history.step(history.completed.get(operation)));
             if (next.isPresent() && isNew(placedCompleted, operation, next.get())) {
                 open.lift(operation);
-                advance(new Placed(state, operation, Kind.DECIDED), next.get());
+                advance(new Placed(state, operation, Kind.COMPLETED), next.get());
                 return true;
             }
         }
@@ -208,7 +208,7 @@ final class KeySearch {
             }
             placedCompleted.clear(last.operation());
             open.unlift(last.operation());
-            if (last.kind() == Kind.DECIDED) {
+            if (last.kind() == Kind.COMPLETED) {
                 cursor = open.next(open.startOf(last.operation()));
                 nextOptional = 0;
                 return;

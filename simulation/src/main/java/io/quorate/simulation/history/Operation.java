@@ -35,7 +35,7 @@ public record Operation(long id, String client, String key, Call call, long star
     }
 
     /** Whether this is a write with an unknown outcome. */
-    boolean isUndecidedWrite() {
+    boolean isIndeterminateWrite() {
         return result instanceof Result.Unknown && !(call instanceof Call.Read);
     }
 

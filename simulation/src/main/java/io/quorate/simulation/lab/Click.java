@@ -33,7 +33,9 @@ public record Click(int at, Kind kind, List<String> targets) {
         READ(Target.WORKER, ""),
         ADD(Target.WORKER, ""),
         WATCH(Target.WORKER, ""),
+        /** Starts automatic client calls. */
         BY_ITSELF(Target.NOTHING, ""),
+        /** Stops automatic client calls. */
         BY_HAND(Target.NOTHING, ""),
         KILL(Target.WORKER, "%s is killed. Its machine refuses connections."),
         POWER_OFF(Target.WORKER, "%s loses power. Its peers are not notified."),
@@ -55,11 +57,11 @@ public record Click(int at, Kind kind, List<String> targets) {
         MEND(Target.LINK, "The link between %s and %s works again.");
 
         final Target target;
-        private final String sentence;
+        private final String description;
 
-        Kind(Target target, String sentence) {
+        Kind(Target target, String description) {
             this.target = target;
-            this.sentence = sentence;
+            this.description = description;
         }
 
         public String linkName() {
@@ -91,8 +93,8 @@ public record Click(int at, Kind kind, List<String> targets) {
         return targets.getFirst();
     }
 
-    String sentence() {
-        return kind.sentence.formatted(targets.stream()
+    String description() {
+        return kind.description.formatted(targets.stream()
                 .map(id -> id.equals(Recording.CONTROLLER) ? "the controller" : id)
                 .toArray());
     }

@@ -133,7 +133,7 @@ public final class Experiment {
             }
             case RESTART, LOSE_DISK, COPY_DISK, OLD_DISK -> restart(click);
             case KILL, POWER_OFF, START, PAUSE, RESUME, FULL_DISK, SLOW_DISK, MEND_DISK -> {
-                recording.fault(click.target(), click.sentence());
+                recording.fault(click.target(), click.description());
                 model.inject(click.kind(), click.target());
             }
             case CUT, CUT_ONE_WAY, ISOLATE -> changeLinks(click, links.network()::cut);
@@ -153,7 +153,7 @@ public final class Experiment {
                     worker, "", worker + " has no backup of this disk that the controller could detect as stale.");
             return;
         }
-        recording.fault(worker, click.sentence());
+        recording.fault(worker, click.description());
         if (!links.isDown(worker)) {
             model.inject(Click.Kind.KILL, worker);
             model.capture();
@@ -166,7 +166,7 @@ public final class Experiment {
 
     private void changeLinks(Click click, BiConsumer<String, String> change) {
         String one = click.target();
-        recording.fault(one, click.sentence());
+        recording.fault(one, click.description());
         for (String other : click.kind().target == Click.Target.LINK ? click.targets() : Click.PROCESSES) {
             if (!other.equals(one)) {
                 change.accept(one, other);

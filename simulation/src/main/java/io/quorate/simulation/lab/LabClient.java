@@ -142,12 +142,12 @@ final class LabClient {
                 () -> complete(number, result, worker + " responds “" + text + "”" + meaning + "."));
     }
 
-    private void complete(int number, Result result, String sentence) {
+    private void complete(int number, Result result, String description) {
         Operation call = history.get(number);
         if (call.endNanos() == Operation.NEVER) {
             history.set(number, call.withResult(recording.nanos(), result));
             recording.answer(number, Captions.answer(Model.KEY, result));
-            recording.explain(Recording.CLIENT, "", sentence);
+            recording.explain(Recording.CLIENT, "", description);
         }
     }
 }

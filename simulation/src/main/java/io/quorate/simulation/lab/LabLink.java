@@ -98,10 +98,10 @@ public final class LabLink {
     public List<Click> clicks() throws BadLinkException {
         List<Click> clicks = new ArrayList<>();
         for (String item : split(text("clicks").orElse(""), ",")) {
-            List<String> words = split(item, "\\.");
-            Optional<Click> click = words.size() < 2
+            List<String> tokens = split(item, "\\.");
+            Optional<Click> click = tokens.size() < 2
                     ? Optional.empty()
-                    : Click.of(parseTime(words.getFirst()), words.get(1), words.subList(2, words.size()));
+                    : Click.of(parseTime(tokens.getFirst()), tokens.get(1), tokens.subList(2, tokens.size()));
             clicks.add(click.orElseThrow(
                     () -> new BadLinkException("'" + item + "' is not a click such as 900.kill.w1.")));
         }

@@ -45,10 +45,10 @@ record LabNetwork(long seed, Timeline time, SimulatedNetwork network, RecordingB
             recording.messageSent(from, to, label, nanos(from, to), Delivery.BLOCKED);
             return;
         }
-        int flight = recording.messageSent(from, to, label, nanos(from, to), Delivery.ARRIVES);
+        int index = recording.messageSent(from, to, label, nanos(from, to), Delivery.ARRIVES);
         time.after(nanos(from, to), () -> {
             if (isDown(to) || network.isCut(from, to)) {
-                recording.messageDropped(flight);
+                recording.messageDropped(index);
             } else {
                 arrive.run();
             }

@@ -23,8 +23,8 @@ public record Lesson(String name, String beside, String title, List<String> scri
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .forEach(line -> {
                     if (line.startsWith(HEADING)) {
-                        String[] words = line.split(" ", 4);
-                        lessons.add(new Lesson(words[1], words[2], words[3], new ArrayList<>()));
+                        String[] tokens = line.split(" ", 4);
+                        lessons.add(new Lesson(tokens[1], tokens[2], tokens[3], new ArrayList<>()));
                     } else {
                         lessons.getLast().script().add(line);
                     }

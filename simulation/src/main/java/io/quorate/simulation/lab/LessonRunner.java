@@ -47,9 +47,9 @@ final class LessonRunner {
     }
 
     private void execute(String line) {
-        List<String> words = List.of(line.split(" ", -1));
-        List<String> rest = words.subList(1, words.size());
-        switch (words.getFirst()) {
+        List<String> tokens = List.of(line.split(" ", -1));
+        List<String> rest = tokens.subList(1, tokens.size());
+        switch (tokens.getFirst()) {
             case "stop" -> stop(List.of(String.join(" ", rest).split(" \\| ", -1)));
             case "reassign" -> assignment = both.getFirst().placementOrder();
             case "await" -> await(rest, () -> {});
@@ -59,13 +59,13 @@ final class LessonRunner {
                         click("read", rest.subList(0, 1));
                     }
                 });
-            default -> click(words.getFirst(), rest);
+            default -> click(tokens.getFirst(), rest);
         }
     }
 
     private void stop(List<String> texts) {
         List<String> choices = texts.subList(1, texts.size());
-        int right = IntStream.range(0, choices.size())
+        int correct = IntStream.range(0, choices.size())
                 .filter(each -> choices.get(each).startsWith("*"))
                 .findFirst()
                 .orElse(-1);
@@ -74,7 +74,7 @@ final class LessonRunner {
                 now,
                 texts.getFirst(),
                 choices.stream().map(choice -> choice.replace("*", "")).toList(),
-                right));
+                correct));
     }
 
     private void click(String name, List<String> targets) {
@@ -84,18 +84,18 @@ final class LessonRunner {
         both.forEach(experiment -> experiment.apply(click));
     }
 
-    private void await(List<String> words, Runnable meanwhile) {
-        List<Experiment> sides = switch (words.getFirst()) {
+    private void await(List<String> tokens, Runnable onTick) {
+        List<Experiment> sides = switch (tokens.getFirst()) {
             case "quorate" -> both.subList(0, 1);
             case "beside" -> both.subList(1, 2);
             default -> both;
         };
         int deadline = now + TIMEOUT_MILLIS;
-        while (!sides.stream().allMatch(side -> holds(side, words.get(1), words.subList(2, words.size())))) {
+        while (!sides.stream().allMatch(side -> holds(side, tokens.get(1), tokens.subList(2, tokens.size())))) {
             if (now == deadline) {
-                throw new IllegalStateException("the lesson timed out waiting for " + words);
+                throw new IllegalStateException("the lesson timed out waiting for " + tokens);
             }
-            meanwhile.run();
+            onTick.run();
             tick();
         }
     }

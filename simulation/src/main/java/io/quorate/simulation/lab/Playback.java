@@ -53,17 +53,17 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
                 last + (long) TRAILING_MILLIS,
                 link.bounded("until", RecordingBuilder.MAX_MILLIS, 0),
                 RecordingBuilder.MAX_MILLIS);
-        List<Recording> films = new ArrayList<>();
+        List<Recording> recordings = new ArrayList<>();
         for (Experiment experiment : both) {
             experiment.runUntil(until);
-            films.add(experiment.finish());
+            recordings.add(experiment.finish());
         }
         return new Playback(
                 Long.toString(link.seed()),
                 beside,
                 clicks.stream().map(Click::format).toList(),
                 stops,
-                films);
+                recordings);
     }
 
     private static Playback ofSeed(LabLink link) throws BadLinkException {
@@ -71,11 +71,11 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
                 "partition", SimulatedCluster.Topology.of(link.seed()).partitions() - 1, 0);
         int until = link.bounded("until", RecordingBuilder.MAX_MILLIS, RecordingBuilder.MAX_MILLIS);
         Optional<InjectedBug> bug = InjectedBug.named(link.beside());
-        List<Recording> films = Stream.of(link.seedRun(Optional.empty()), link.seedRun(bug))
+        List<Recording> recordings = Stream.of(link.seedRun(Optional.empty()), link.seedRun(bug))
                 .distinct()
                 .map(run -> SeedRecorder.of(run, partition, until))
                 .toList();
         return new Playback(
-                Long.toString(link.seed()), bug.map(InjectedBug::cliName).orElse(""), List.of(), List.of(), films);
+                Long.toString(link.seed()), bug.map(InjectedBug::cliName).orElse(""), List.of(), List.of(), recordings);
     }
 }

@@ -33,11 +33,11 @@ public final class SimulatedClock {
     }
 
     /** Sets the drift of the monotonic clock; negative values make it slow. */
-    public void drift(long millionths) {
+    public void drift(long driftPpm) {
         long local = nanos();
         originNanos = time.nanos();
         originLocalNanos = local;
-        ppm = millionths;
+        ppm = driftPpm;
     }
 
     /** Sets the offset of the wall clock from real time. */

@@ -19,17 +19,18 @@ import java.util.stream.Stream;
  * @param order a linearization of the calls before the violation; each prefix is valid too
  * @param undecided whether the checker reached its step limit
  */
-public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> breach) {
+public record CheckResult(List<Long> order, boolean undecided, Optional<FirstViolation> breach) {
     private static final LinearizabilityChecker CHECKER = new LinearizabilityChecker(200_000);
     private static final int WRITES_SHOWN = 2;
 
     /**
      * The first violation.
      *
+     * @param words its description
      * @param before the last calls of the valid prefix
      * @param stuck the calls that cannot follow them
      */
-    public record Breach(double at, String words, List<Long> before, List<Long> stuck) {}
+    public record FirstViolation(double at, String words, List<Long> before, List<Long> stuck) {}
 
     /** Checks the calls on one key. Their times are nanoseconds since the start of the recording. */
     public static CheckResult of(List<Operation> calls) {
@@ -39,11 +40,13 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> 
             case Verdict.Undecided _ -> new CheckResult(List.of(), true, Optional.empty());
             case Verdict.NotLinearizable violation ->
                 new CheckResult(
-                        ids(CHECKER.order(calls, violation.upToNanos() - 1)), false, Optional.of(breach(violation)));
+                        ids(CHECKER.order(calls, violation.upToNanos() - 1)),
+                        false,
+                        Optional.of(firstViolation(violation)));
         };
     }
 
-    private static Breach breach(Verdict.NotLinearizable violation) {
+    private static FirstViolation firstViolation(Verdict.NotLinearizable violation) {
         List<Operation> writes = violation.prefix().stream()
                 .filter(each -> !(each.call() instanceof Call.Read))
                 .toList();
@@ -52,7 +55,7 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> 
         violation.prefix().reversed().stream().findFirst().ifPresent(before::add);
         Operation offending = violation.stuck().getFirst();
         // Name what the response contradicts: the last write or, if its outcome is unknown, the read that saw it.
-        String words = Stream.concat(
+        String description = Stream.concat(
                         writes.reversed().stream().limit(1),
                         violation.prefix().reversed().stream().limit(1))
                 .filter(each -> each.endNanos() < offending.startNanos() && !(each.result() instanceof Result.Unknown))
@@ -60,7 +63,7 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> 
                 .map(last -> describe(last) + ", then " + describe(offending)
                         + (last.call() instanceof Call.Read ? ". No write explains the change." : "."))
                 .orElse(describe(offending) + ", which no order of the calls explains.");
-        return new Breach(violation.upToNanos() / 1e6, words, ids(before), ids(violation.stuck()));
+        return new FirstViolation(violation.upToNanos() / 1e6, description, ids(before), ids(violation.stuck()));
     }
 
     private static String describe(Operation call) {

@@ -37,6 +37,7 @@ public record Recording(
      * A message in flight.
      *
      * @param routine whether it is a heartbeat, a retransmission or similar, for which playback need not slow down
+     * @param fate the outcome of its delivery
      */
     public record Flight(
             double at, double until, String from, String to, String label, boolean routine, Delivery fate) {

@@ -94,17 +94,17 @@ public final class RecordingBuilder {
         return add(flights, new Flight(now(), after(nanos), from, to, label, routine, outcome));
     }
 
-    public void messageDropped(int flight) {
-        Flight was = flights.get(flight);
+    public void messageDropped(int index) {
+        Flight previous = flights.get(index);
         flights.set(
-                flight,
+                index,
                 new Flight(
-                        was.at(),
-                        was.until(),
-                        was.from(),
-                        was.to(),
-                        was.label(),
-                        was.routine(),
+                        previous.at(),
+                        previous.until(),
+                        previous.from(),
+                        previous.to(),
+                        previous.label(),
+                        previous.routine(),
                         Flight.Delivery.MISSED));
     }
 
@@ -114,8 +114,8 @@ public final class RecordingBuilder {
     }
 
     public void answer(int call, Answer response) {
-        ClientCall was = calls.get(call);
-        calls.set(call, new ClientCall(was.at(), now(), was.worker(), was.text(), response));
+        ClientCall previous = calls.get(call);
+        calls.set(call, new ClientCall(previous.at(), now(), previous.worker(), previous.text(), response));
     }
 
     /** Adds a remark on a protocol step, unless it is a repeat. */
@@ -142,8 +142,16 @@ public final class RecordingBuilder {
 
     /** Returns the recording. Nothing may be added afterwards. */
     public Recording finish(String halted, CheckResult verdict) {
-        String why = isFull() ? "The lab shows at most " + MAX_EVENTS + " events of a run." : halted;
+        String haltReason = isFull() ? "The lab shows at most " + MAX_EVENTS + " events of a run." : halted;
         return new Recording(
-                now(), "%016x".formatted(time.traceHash()), why, workers, cluster, flights, calls, remarks, verdict);
+                now(),
+                "%016x".formatted(time.traceHash()),
+                haltReason,
+                workers,
+                cluster,
+                flights,
+                calls,
+                remarks,
+                verdict);
     }
 }

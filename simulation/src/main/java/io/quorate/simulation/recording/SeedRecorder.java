@@ -61,9 +61,9 @@ public final class SeedRecorder {
     private Recording finish(SeedRun.Report report) {
         recorder.capture();
         Optional<SeedRun.Failure> failure = report.failure().filter(_ -> !truncated);
-        Optional<CheckResult.Breach> breach = failure.map(each -> new CheckResult.Breach(
+        Optional<CheckResult.FirstViolation> violation = failure.map(each -> new CheckResult.FirstViolation(
                 recording.now(), "“" + each.invariant().description() + "”.", List.of(), List.of()));
         return recording.finish(
-                failure.map(SeedRun.Failure::message).orElse(""), new CheckResult(List.of(), false, breach));
+                failure.map(SeedRun.Failure::message).orElse(""), new CheckResult(List.of(), false, violation));
     }
 }

@@ -114,23 +114,23 @@ final class ViewReader {
 
     /** Finds the expiry by binary search on the core's own lease rule, so that an injected bug is visible. */
     private double leaseUntil(SimulatedWorker worker, ReplicaInspector replica) {
-        long holds = worker.now().monotonicNanos();
-        long expired = holds + MAX_LEASE_NANOS;
-        if (!replica.wouldReadAt(holds)) {
+        long valid = worker.now().monotonicNanos();
+        long expired = valid + MAX_LEASE_NANOS;
+        if (!replica.wouldReadAt(valid)) {
             return 0;
         }
         if (replica.wouldReadAt(expired)) {
             return Recording.NEVER;
         }
-        while (expired - holds > 1) {
-            long middle = (holds + expired) / 2;
+        while (expired - valid > 1) {
+            long middle = (valid + expired) / 2;
             if (replica.wouldReadAt(middle)) {
-                holds = middle;
+                valid = middle;
             } else {
                 expired = middle;
             }
         }
-        return Math.round(recording.after(worker.clock.until(holds)) * 1e3) / 1e3;
+        return Math.round(recording.after(worker.clock.until(valid)) * 1e3) / 1e3;
     }
 
     RecordedCluster ofCluster() {

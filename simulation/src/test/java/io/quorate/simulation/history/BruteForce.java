@@ -26,7 +26,7 @@ final class BruteForce {
 
     static boolean explains(List<Operation> history) {
         List<Operation> relevant = history.stream()
-                .filter(operation -> operation.isCompleted() || operation.isUndecidedWrite())
+                .filter(operation -> operation.isCompleted() || operation.isIndeterminateWrite())
                 .toList();
         return extend(new ArrayList<>(), relevant);
     }

@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /** Picks the keys and operations of a workload. Not thread-safe. */
-final class KeyChoice {
+final class RequestGenerator {
     /** Scatters the hot keys over the key space. Any odd number coprime with the key count works. */
     private static final long SCATTER = 0x9E37_79B1L;
 
@@ -18,7 +18,7 @@ final class KeyChoice {
     private final RandomGenerator random;
     private final Zipf zipf;
 
-    KeyChoice(WorkloadType kind, Routing routing, WriteTracker tracker, long seed) {
+    RequestGenerator(WorkloadType kind, Routing routing, WriteTracker tracker, long seed) {
         this.kind = kind;
         this.routing = routing;
         this.tracker = tracker;

@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(10)
-class EtcdWireTest {
+class EtcdCodecTest {
     private static final String HEADER = "0a02080a";
-    private final EtcdWire wire = new EtcdWire(new Content(16), 4);
+    private final EtcdCodec codec = new EtcdCodec(new Content(16), 4);
     private final RecordingListener received = new RecordingListener();
 
     @Test
     void headersAreSentAsLiteralsOnceAndThenAsIndexes() {
         ByteBuffer first = ByteBuffer.allocate(1_000);
-        wire.get(first, 7);
+        codec.get(first, 7);
         assertThat(FragmentedResponses.text(first))
                 .contains("/etcdserverpb.KV/Range", "application/grpc", "te", "trailers", "key-000000000007");
         ByteBuffer second = ByteBuffer.allocate(1_000);
-        wire.get(second, 7);
+        codec.get(second, 7);
         // A 6-byte HEADERS frame on stream 3: method, scheme, and table indexes 65, 64, 63 and 62.
         assertThat(HexFormat.of().formatHex(FragmentedResponses.written(second)))
                 .startsWith("000006" + "01" + "04" + "00000003" + "8386c1c0bfbe" + "000017" + "00" + "01" + "00000003");
@@ -45,7 +45,7 @@ class EtcdWireTest {
                                 + frame(1, 5, 1, "88"));
         for (int chunkBytes : new int[] {1, 7, 1_000}) {
             received.responses.clear();
-            EtcdWire fresh = new EtcdWire(new Content(16), 4);
+            EtcdCodec fresh = new EtcdCodec(new Content(16), 4);
             askOn(fresh, 3);
             FragmentedResponses.read(fresh, sent, chunkBytes, received);
             assertThat(received.responses)
@@ -56,7 +56,7 @@ class EtcdWireTest {
     @Test
     void pingsAndSettingsAreAcknowledged() {
         byte[] sent = HexFormat.of().parseHex(frame(4, 0, 0, "000300000064") + frame(6, 0, 0, "0102030405060708"));
-        byte[] said = FragmentedResponses.read(wire, sent, 5, received);
+        byte[] said = FragmentedResponses.read(codec, sent, 5, received);
         assertThat(HexFormat.of().formatHex(said)).isEqualTo(frame(4, 1, 0, "") + frame(6, 1, 0, "0102030405060708"));
     }
 
@@ -64,28 +64,28 @@ class EtcdWireTest {
     void theFlowControlWindowIsRespected() {
         int request = 0;
         ByteBuffer out = ByteBuffer.allocate(100_000);
-        while (wire.isOpen() && request < 10_000) {
-            wire.put(out.clear(), request++, 1);
+        while (codec.isOpen() && request < 10_000) {
+            codec.put(out.clear(), request++, 1);
         }
         assertThat(request).isBetween(1_000, 2_000);
-        FragmentedResponses.read(wire, HexFormat.of().parseHex(frame(8, 0, 0, "0000ffff")), 99, received);
-        assertThat(wire.isOpen()).isTrue();
+        FragmentedResponses.read(codec, HexFormat.of().parseHex(frame(8, 0, 0, "0000ffff")), 99, received);
+        assertThat(codec.isOpen()).isTrue();
     }
 
     @Test
     void goAwayEndsTheRun() {
         byte[] sent = HexFormat.of().parseHex(frame(7, 0, 0, "0000000000000000"));
-        assertThatThrownBy(() -> FragmentedResponses.read(wire, sent, 99, received))
+        assertThatThrownBy(() -> FragmentedResponses.read(codec, sent, 99, received))
                 .hasMessageContaining("GOAWAY");
     }
 
     private void ask(int requests) {
-        askOn(wire, requests);
+        askOn(codec, requests);
     }
 
-    private static void askOn(EtcdWire wire, int requests) {
+    private static void askOn(EtcdCodec codec, int requests) {
         for (int i = 0; i < requests; i++) {
-            wire.get(ByteBuffer.allocate(1_000), i);
+            codec.get(ByteBuffer.allocate(1_000), i);
         }
     }
 

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** RESP2: {@code GET}, and a {@link RedisWrite} optionally followed by a wait for replicas. */
-public final class RedisWire implements Wire {
+public final class RedisCodec implements Codec {
     private static final byte[] GET = bytes("*2\r\n$3\r\nGET\r\n$16\r\n");
     private static final byte[] SET = bytes("*3\r\n$3\r\nSET\r\n$16\r\n");
     private static final byte[] INCR = command("INCR", "counter");
@@ -24,7 +24,7 @@ public final class RedisWire implements Wire {
     private final int database;
     private final String collection;
     private final String replyTypes;
-    private final byte[] waiting;
+    private final byte[] waitCommand;
     private final byte[] valueLength;
     private long completed;
     private int lines;
@@ -35,23 +35,23 @@ public final class RedisWire implements Wire {
     /** The last reply to {@code INCR}, or 0 if the counter's value is unknown. */
     private int counter;
 
-    public RedisWire(Content content, Wait wait) {
+    public RedisCodec(Content content, Wait wait) {
         this(content, wait, RedisWrite.SET, 0);
     }
 
-    public RedisWire(Content content, Wait wait, RedisWrite write, int database) {
+    public RedisCodec(Content content, Wait wait, RedisWrite write, int database) {
         this(content, wait, write, database, "");
     }
 
     /** @param collection the key of the commands on collections, whose members take the place of keys */
-    public RedisWire(Content content, Wait wait, RedisWrite write, int database, String collection) {
+    public RedisCodec(Content content, Wait wait, RedisWrite write, int database, String collection) {
         this.collection = collection;
         this.write = write;
         this.database = database;
         this.replyTypes = write.replyTypes() + wait.replyTypes();
         this.content = content;
         this.wait = wait;
-        this.waiting = wait.bytes();
+        this.waitCommand = wait.bytes();
         this.valueLength = bytes("\r\n$" + content.valueBytes() + "\r\n");
     }
 
@@ -59,11 +59,15 @@ public final class RedisWire implements Wire {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Encodes a command whose words are ASCII. */
-    static byte[] command(String... words) {
-        StringBuilder text = new StringBuilder("*" + words.length + "\r\n");
-        for (String word : words) {
-            text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+    /** Encodes a command whose arguments are ASCII. */
+    static byte[] command(String... arguments) {
+        StringBuilder text = new StringBuilder("*" + arguments.length + "\r\n");
+        for (String argument : arguments) {
+            text.append('$')
+                    .append(argument.length())
+                    .append("\r\n")
+                    .append(argument)
+                    .append("\r\n");
         }
         return bytes(text.toString());
     }
@@ -122,7 +126,7 @@ public final class RedisWire implements Wire {
             case ZINCRBY -> out.put(command("ZINCRBY", collection, "1000", Content.member(key)));
             case ZRANK -> out.put(command("ZRANK", collection, Content.member(key)));
         }
-        out.put(waiting);
+        out.put(waitCommand);
     }
 
     @Override
@@ -198,12 +202,12 @@ public final class RedisWire implements Wire {
      * With a wait command, a rejected write has a second reply that would be attributed to the next request, so
      * the run is aborted.
      */
-    private void onError(String why, ResponseListener responses) {
+    private void onError(String error, ResponseListener responses) {
         if (wait != Wait.NOTHING) {
-            throw new IllegalStateException("Redis returned an error: " + why);
+            throw new IllegalStateException("Redis returned an error: " + error);
         }
         counter = 0;
-        responses.failed(completed++, why);
+        responses.failed(completed++, error);
     }
 
     private static String text(ByteBuffer in, int begin, int end) {

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * The client side of a protocol on one connection. Requests are numbered from 0 in the order written. Not thread-safe.
  */
-public interface Wire {
+public interface Codec {
     /** Writes the connection preface, if any. */
     default void writePreface(ByteBuffer out) {}
 

@@ -7,26 +7,26 @@ import java.nio.charset.StandardCharsets;
  * The etcd protocol, gRPC over plaintext HTTP/2: {@code KV/Put} and linearizable {@code KV/Range}. Each request has its
  * own stream, so responses may arrive in any order.
  */
-public final class EtcdWire implements Wire {
+public final class EtcdCodec implements Codec {
     /** The longest value that fits into one frame together with its key. */
     public static final int MAX_VALUE_BYTES = 16_000;
 
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final int DATA = 0;
     private static final int HEADERS = 1;
-    private static final int RESET = 3;
+    private static final int RST_STREAM = 3;
     private static final int SETTINGS = 4;
     private static final int PING = 6;
-    private static final int GO_AWAY = 7;
+    private static final int GOAWAY = 7;
     private static final int WINDOW_UPDATE = 8;
     private static final int END_STREAM = 1;
-    private static final int ACKNOWLEDGED = 1;
+    private static final int ACK = 1;
     private static final int END_HEADERS = 4;
     private static final int FRAME_HEADER_BYTES = 9;
     private static final int MAX_FRAME_BYTES = 16_384;
     private static final int PREFIX_BYTES = 5;
     private static final int INITIAL_WINDOW = 65_535;
-    private static final int OWN_WINDOW = 1 << 30;
+    private static final int RECEIVE_WINDOW = 1 << 30;
     private static final short INITIAL_WINDOW_SIZE = 4;
 
     private final Content content;
@@ -39,7 +39,7 @@ public final class EtcdWire implements Wire {
     private long consumedBytes;
 
     /** @param slots a power of two; the numbers of requests in flight are distinct modulo this value */
-    public EtcdWire(Content content, int slots) {
+    public EtcdCodec(Content content, int slots) {
         if (content.valueBytes() > MAX_VALUE_BYTES) {
             throw new IllegalStateException("Values for etcd are limited to " + MAX_VALUE_BYTES + " bytes.");
         }
@@ -53,9 +53,9 @@ public final class EtcdWire implements Wire {
     public void writePreface(ByteBuffer out) {
         out.put(PREFACE);
         frame(out, 6, SETTINGS, 0, 0);
-        out.putShort(INITIAL_WINDOW_SIZE).putInt(OWN_WINDOW);
+        out.putShort(INITIAL_WINDOW_SIZE).putInt(RECEIVE_WINDOW);
         frame(out, 4, WINDOW_UPDATE, 0, 0);
-        out.putInt(OWN_WINDOW);
+        out.putInt(RECEIVE_WINDOW);
     }
 
     @Override
@@ -184,18 +184,18 @@ public final class EtcdWire implements Wire {
                     onEndOfStream(number, responses);
                 }
             }
-            case RESET -> responses.failed(number, "etcd reset the stream");
+            case RST_STREAM -> responses.failed(number, "etcd reset the stream");
             case SETTINGS -> acknowledge(in, payload, payload, flags, SETTINGS, out);
             case PING -> acknowledge(in, payload, end, flags, PING, out);
             case WINDOW_UPDATE -> windowBytes += stream == 0 ? in.getInt(payload) : 0;
-            case GO_AWAY -> throw new IllegalStateException("etcd closed a connection (GOAWAY)");
+            case GOAWAY -> throw new IllegalStateException("etcd closed a connection (GOAWAY)");
             default -> {}
         }
     }
 
     private static void acknowledge(ByteBuffer in, int begin, int end, int flags, int type, ByteBuffer out) {
-        if ((flags & ACKNOWLEDGED) == 0) {
-            frame(out, end - begin, type, ACKNOWLEDGED, 0);
+        if ((flags & ACK) == 0) {
+            frame(out, end - begin, type, ACK, 0);
             for (int at = begin; at < end; at++) {
                 out.put(in.get(at));
             }
@@ -210,7 +210,7 @@ public final class EtcdWire implements Wire {
             stamps[slot] = RangeResponse.stamp(in, message, end);
         }
         consumedBytes += end - begin;
-        if (consumedBytes > OWN_WINDOW / 2) {
+        if (consumedBytes > RECEIVE_WINDOW / 2) {
             frame(out, 4, WINDOW_UPDATE, 0, 0);
             out.putInt((int) consumedBytes);
             consumedBytes = 0;

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** The HTTP/1.1 API of a worker at {@code /kv}. Responses must have a Content-Length. */
-public final class HttpWire implements Wire {
+public final class HttpCodec implements Codec {
     private static final byte[] GET = bytes("GET /kv/");
     private static final byte[] GET_END = bytes(" HTTP/1.1\r\nHost: localhost\r\n\r\n");
     private static final byte[] PUT = bytes("PUT /kv/");
@@ -19,7 +19,7 @@ public final class HttpWire implements Wire {
     private long completed;
     private int bodyBytes;
 
-    public HttpWire(Content content) {
+    public HttpCodec(Content content) {
         this.content = content;
         this.putEnd = bytes(" HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/octet-stream\r\nContent-Length: "
                 + content.valueBytes() + "\r\n\r\n");
@@ -57,7 +57,7 @@ public final class HttpWire implements Wire {
     @Override
     public void scan(ByteBuffer out, int key, int count) {
         out.put(SCAN);
-        Content.hundred(out, key / 100);
+        Content.blockPrefix(out, key / 100);
         out.put(bytes("&limit=" + count));
         out.put(GET_END);
     }

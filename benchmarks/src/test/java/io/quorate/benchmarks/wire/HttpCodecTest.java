@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(10)
-class HttpWireTest {
+class HttpCodecTest {
     private static final Content CONTENT = new Content(16);
 
-    private final HttpWire wire = new HttpWire(CONTENT);
+    private final HttpCodec codec = new HttpCodec(CONTENT);
 
     @Test
     void requestsUseTheKvRoutes() {
         ByteBuffer out = ByteBuffer.allocate(1_000);
-        wire.put(out, 7, 255);
-        wire.scan(out, 1_234, 9);
+        codec.put(out, 7, 255);
+        codec.scan(out, 1_234, 9);
         assertThat(FragmentedResponses.text(out))
                 .isEqualTo("PUT /kv/key-000000000007 HTTP/1.1\r\nHost: localhost\r\n"
                         + "Content-Type: application/octet-stream\r\nContent-Length: 16\r\n\r\n00000000000000ff"
@@ -33,7 +33,7 @@ class HttpWireTest {
         for (int chunkBytes = 1; chunkBytes <= sent.length(); chunkBytes++) {
             RecordingListener received = new RecordingListener();
             FragmentedResponses.read(
-                    new HttpWire(CONTENT), sent.getBytes(StandardCharsets.US_ASCII), chunkBytes, received);
+                    new HttpCodec(CONTENT), sent.getBytes(StandardCharsets.US_ASCII), chunkBytes, received);
             assertThat(received.responses).containsExactly("0 done", "1 has 255", "2 missing", "3 refused: 503 wait");
         }
     }
