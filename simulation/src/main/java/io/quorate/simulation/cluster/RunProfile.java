@@ -34,6 +34,10 @@ public record RunProfile(
     private static final long ONE_ENTRY_BYTES = 1;
     private static final long IN_FLIGHT_BYTES = 1_500;
     private static final long BACKLOG_BYTES = 3_000;
+
+    /** Above the size of one entry with pages, which would otherwise cause backpressure without any fault. */
+    private static final long COLLECTIONS_BACKLOG_BYTES = 100_000;
+
     private static final int FEW_IDEMPOTENCY_RECORDS = 30;
     private static final long SESSION_IDLE_MILLIS = 4_000;
     private static final double[] BUSY_PROBABILITIES = {0, 0.02, 0.2};
@@ -50,7 +54,7 @@ public record RunProfile(
     }
 
     /** Unless steady, uses small limits so that snapshots and backpressure are frequent. */
-    WorkerSettings workerSettings() {
+    WorkerSettings workerSettings(boolean hasCollections) {
         WorkerSettings standard = WorkerSettings.STANDARD;
         if (steady) {
             return standard;
@@ -66,7 +70,7 @@ public record RunProfile(
                 appendBytes,
                 IN_FLIGHT_BYTES,
                 standard.requestBytes(),
-                BACKLOG_BYTES,
+                hasCollections ? COLLECTIONS_BACKLOG_BYTES : BACKLOG_BYTES,
                 standard.maxUncommittedBytes(),
                 standard.maxWaiting(),
                 IDEMPOTENCY_MILLIS,

@@ -176,7 +176,7 @@ public final class SimulatedWorker {
         core = new WorkerCore(
                 member(),
                 incarnation,
-                cluster.profile().workerSettings(),
+                cluster.profile().workerSettings(cluster.hasCollections()),
                 cluster.rules(),
                 disk.lastSequence(),
                 disk.recover(cluster::recovers),
