@@ -140,7 +140,7 @@ class ReplicaStateV2Test {
     void aMalformedExpiryKeyIsDetected() {
         byte[] whole = ExpiryKeys.of(5, 17, new Due(Space.KEYS, Bytes.EMPTY, 1));
         byte[] otherSpace = whole.clone();
-        otherSpace[16] = 3;
+        otherSpace[16] = 4;
         for (byte[] damaged : List.of(otherSpace, Arrays.copyOf(whole, 16))) {
             assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> ExpiryKeys.due(damaged));
         }
