@@ -12,11 +12,11 @@ public sealed interface ClientReply {
 
     record Read(ReadOutcome outcome) implements ClientReply {}
 
-    record Ran(RunOutcome outcome) implements ClientReply {}
+    record Executed(RunOutcome outcome) implements ClientReply {}
 
     record Scanned(ScanOutcome outcome) implements ClientReply {}
 
     record Watched(WatchOutcome outcome) implements ClientReply {}
 
-    record Fed(FeedOutcome outcome) implements ClientReply {}
+    record Polled(FeedOutcome outcome) implements ClientReply {}
 }

@@ -127,7 +127,7 @@ public sealed interface ClientRequest {
 
         @Override
         public ClientReply rejected(Problem problem, String detail) {
-            return new ClientReply.Ran(new RunOutcome.NotServed(problem, detail));
+            return new ClientReply.Executed(new RunOutcome.NotServed(problem, detail));
         }
     }
 
@@ -196,7 +196,7 @@ public sealed interface ClientRequest {
 
         @Override
         public ClientReply rejected(Problem problem, String detail) {
-            return new ClientReply.Fed(new FeedOutcome.NotServed(problem, detail));
+            return new ClientReply.Polled(new FeedOutcome.NotServed(problem, detail));
         }
     }
 }

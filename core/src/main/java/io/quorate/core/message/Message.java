@@ -73,7 +73,7 @@ public sealed interface Message {
     record Query(long id, PeerQuery query) implements Message {}
 
     /** The reply to the {@link Query} with that ID. */
-    record Answer(long id, Reply reply) implements Message {}
+    record QueryReply(long id, Reply reply) implements Message {}
 
     /** Between the active controller and a worker. */
     record Backup(BackupMessage content) implements Message {}

@@ -26,7 +26,6 @@ import io.quorate.core.message.DirectiveReply.LeaseReleased;
 import io.quorate.core.message.DirectiveReply.NotHeld;
 import io.quorate.core.message.DirectiveReply.TermTooOld;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Message.Answer;
 import io.quorate.core.message.Message.Backup;
 import io.quorate.core.message.Message.Controllers;
 import io.quorate.core.message.Message.DirectiveReplies;
@@ -35,6 +34,7 @@ import io.quorate.core.message.Message.HeartbeatAck;
 import io.quorate.core.message.Message.IdleHeartbeat;
 import io.quorate.core.message.Message.MapChanged;
 import io.quorate.core.message.Message.Query;
+import io.quorate.core.message.Message.QueryReply;
 
 /** The layouts of the messages that are not on the hot path. {@link MessageCodecV1} uses the tags 4 to 7 and 11. */
 final class ControlCodecV1 {
@@ -135,8 +135,9 @@ final class ControlCodecV1 {
                     f -> new Query(f.field(LONG, Query::id), f.field(PubSubCodecV1.QUERY, Query::query))),
             variant(
                     15,
-                    Answer.class,
-                    f -> new Answer(f.field(LONG, Answer::id), f.field(PubSubCodecV1.REPLY, Answer::reply))));
+                    QueryReply.class,
+                    f -> new QueryReply(
+                            f.field(LONG, QueryReply::id), f.field(PubSubCodecV1.REPLY, QueryReply::reply))));
 
     private ControlCodecV1() {}
 }

@@ -132,11 +132,11 @@ final class ForwardCodecV1 {
                 replyHead(writer, READ_REPLY, requestId);
                 ReadOutcomeCodecV1.write(writer, outcome);
             }
-            case ClientReply.Ran(RunOutcome outcome) -> {
+            case ClientReply.Executed(RunOutcome outcome) -> {
                 replyHead(writer, RAN, requestId);
                 RunCodecV1.writeOutcome(writer, outcome);
             }
-            case ClientReply.Fed(FeedOutcome outcome) -> {
+            case ClientReply.Polled(FeedOutcome outcome) -> {
                 replyHead(writer, FED, requestId);
                 PubSubCodecV1.OUTCOME.write(writer, outcome);
             }
@@ -163,8 +163,8 @@ final class ForwardCodecV1 {
         return switch (kind) {
             case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
-            case RAN -> new ClientReply.Ran(RunCodecV1.readOutcome(reader));
-            case FED -> new ClientReply.Fed(PubSubCodecV1.OUTCOME.read(reader));
+            case RAN -> new ClientReply.Executed(RunCodecV1.readOutcome(reader));
+            case FED -> new ClientReply.Polled(PubSubCodecV1.OUTCOME.read(reader));
             case SCANNED -> new ClientReply.Scanned(ScanCodecV1.OUTCOME.read(reader));
             case WATCHED -> new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader));
             default -> throw reader.unknown("forwarded reply kind", kind);

@@ -245,6 +245,6 @@ final class BlockedClients {
     }
 
     private void respond(long requestId, RunOutcome outcome) {
-        context.emit(new Effect.Respond(requestId, new ClientReply.Ran(outcome)));
+        context.emit(new Effect.Respond(requestId, new ClientReply.Executed(outcome)));
     }
 }

@@ -67,10 +67,10 @@ final class Freshness {
             when !request.request.isRetryable() ->
                 addProof(partition, request.receivedNanos, Positions.of(applied.revision()));
             case ClientReply.Written _,
-                    ClientReply.Ran _,
+                    ClientReply.Executed _,
                     ClientReply.Scanned _,
                     ClientReply.Watched _,
-                    ClientReply.Fed _ -> {}
+                    ClientReply.Polled _ -> {}
         }
     }
 

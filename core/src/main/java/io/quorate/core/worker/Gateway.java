@@ -363,7 +363,7 @@ final class Gateway {
     }
 
     void handleReply(ForwardedReply reply) {
-        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Ran(RunOutcome.Woken _))) {
+        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Executed(RunOutcome.Woken _))) {
             blocked.wake(requestId);
         }
         GatewayRequest request = requests.get(reply.requestId());
@@ -390,7 +390,7 @@ final class Gateway {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
             complete(request, response);
-        } else if (response instanceof ClientReply.Ran(RunOutcome.Woken _)) {
+        } else if (response instanceof ClientReply.Executed(RunOutcome.Woken _)) {
             blocked.wake(requestId);
         }
     }
@@ -399,8 +399,8 @@ final class Gateway {
         switch (response) {
             case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
-            case ClientReply.Ran(RunOutcome outcome) -> completeRun(request, outcome);
-            case ClientReply.Scanned _, ClientReply.Watched _, ClientReply.Fed _ -> finish(request, response);
+            case ClientReply.Executed(RunOutcome outcome) -> completeRun(request, outcome);
+            case ClientReply.Scanned _, ClientReply.Watched _, ClientReply.Polled _ -> finish(request, response);
         }
     }
 
@@ -408,12 +408,12 @@ final class Gateway {
         switch (outcome) {
             case RunOutcome.Done done -> {
                 if (context.rules.isFinalReply(done.isRetry(), request.mayBeInLog)) {
-                    finish(request, new ClientReply.Ran(done));
+                    finish(request, new ClientReply.Executed(done));
                 }
             }
             case RunOutcome.Blocked blockedOutcome -> {
                 if (context.rules.isFinalReply(blockedOutcome.isRetry(), request.mayBeInLog)) {
-                    finish(request, new ClientReply.Ran(blockedOutcome));
+                    finish(request, new ClientReply.Executed(blockedOutcome));
                 }
             }
             case RunOutcome.Woken _ -> {}
@@ -422,7 +422,7 @@ final class Gateway {
                     request.lastRejection = Optional.of(outcome);
                     park(request, context.nanos() + RETRY_NANOS);
                 } else {
-                    finish(request, new ClientReply.Ran(outcome));
+                    finish(request, new ClientReply.Executed(outcome));
                 }
             }
             case RunOutcome.Unknown _ -> retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
@@ -527,7 +527,7 @@ final class Gateway {
     }
 
     private void respond(GatewayRequest request, ClientReply response) {
-        if (request.callback != null && response instanceof ClientReply.Ran(RunOutcome outcome)) {
+        if (request.callback != null && response instanceof ClientReply.Executed(RunOutcome outcome)) {
             request.callback.accept(outcome);
         } else {
             context.emit(new Effect.Respond(request.requestId, response));

@@ -194,7 +194,7 @@ final class GatewayRequest {
     ClientReply expired() {
         if (location instanceof Location.Waiting && !mayBeInLog) {
             if (lastRejection.isPresent()) {
-                return new ClientReply.Ran(lastRejection.get());
+                return new ClientReply.Executed(lastRejection.get());
             }
             String cause = partition < 0
                     ? "this worker has not received the partition map from a controller"
@@ -202,7 +202,7 @@ final class GatewayRequest {
             return request.rejected(Problem.NO_LEADER, cause + Responder.SEE_STATUS);
         }
         if (slot.isPresent()) {
-            return new ClientReply.Ran(new RunOutcome.Unknown());
+            return new ClientReply.Executed(new RunOutcome.Unknown());
         }
         return isWrite()
                 ? new ClientReply.Written(new Outcome.Unknown("the write quorum did not confirm the write in time"))

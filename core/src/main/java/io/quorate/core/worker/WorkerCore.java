@@ -138,7 +138,7 @@ public final class WorkerCore {
                     Message.IdleHeartbeat _,
                     Message.HeartbeatAck _,
                     Message.Controllers _ -> {}
-            case Message.Backup _, Message.Query _, Message.Answer _ -> {}
+            case Message.Backup _, Message.Query _, Message.QueryReply _ -> {}
         }
     }
 

@@ -185,7 +185,7 @@ final class RedisSamples {
             String name = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
             samples.put("query-" + name, new Message.Query(9, new PeerQuery(kind, List.of(KEY, Bytes.EMPTY))));
         }
-        samples.put("answer", new Message.Answer(9, new Reply.Bulk(KEY)));
+        samples.put("answer", new Message.QueryReply(9, new Reply.Bulk(KEY)));
     }
 
     private static Message forward(FeedRequest request) {
@@ -194,7 +194,7 @@ final class RedisSamples {
     }
 
     private static Message reply(FeedOutcome outcome) {
-        return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Fed(outcome)));
+        return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Polled(outcome)));
     }
 
     private static Message forward(RunRequest request) {
@@ -203,6 +203,6 @@ final class RedisSamples {
     }
 
     private static Message reply(RunOutcome outcome) {
-        return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Ran(outcome)));
+        return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Executed(outcome)));
     }
 }

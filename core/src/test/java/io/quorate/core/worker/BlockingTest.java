@@ -272,7 +272,7 @@ class BlockingTest {
         if (cluster.result(name).equals("pending")) {
             return "pending";
         }
-        RunOutcome outcome = ((ClientReply.Ran) cluster.response(name)).outcome();
+        RunOutcome outcome = ((ClientReply.Executed) cluster.response(name)).outcome();
         return outcome instanceof RunOutcome.Done done
                 ? RunsTest.text(done.replies().getFirst())
                 : outcome.toString();

@@ -131,7 +131,7 @@ class FeedsTest {
     }
 
     private FeedOutcome outcome() {
-        return ((ClientReply.Fed) cluster.response("feed")).outcome();
+        return ((ClientReply.Polled) cluster.response("feed")).outcome();
     }
 
     private static FeedOutcome messages(long index, String message, long upTo) {

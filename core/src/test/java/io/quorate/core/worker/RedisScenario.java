@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** Sends Redis commands to a scenario of three workers. The gateway is w3, and w1 leads. */
 abstract class RedisScenario {
     static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
-    static final ClientReply PENDING = new ClientReply.Ran(new RunOutcome.ScriptMissing());
+    static final ClientReply PENDING = new ClientReply.Executed(new RunOutcome.ScriptMissing());
 
     final ScenarioCluster cluster = new ScenarioCluster();
     final ScenarioScript script = new ScenarioScript(cluster);
@@ -116,7 +116,7 @@ abstract class RedisScenario {
     }
 
     RunOutcome.Done done() {
-        return (RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome();
+        return (RunOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome();
     }
 
     String replies() {

@@ -156,7 +156,7 @@ class RunsTest {
     void aWriteWithoutAnyReplyIsUnknownAtItsDeadline() {
         send("INCR a");
         run("deliver w3 w1", "crash w1", "wait 31s");
-        assertThat(cluster.response("")).isEqualTo(new ClientReply.Ran(new RunOutcome.Unknown()));
+        assertThat(cluster.response("")).isEqualTo(new ClientReply.Executed(new RunOutcome.Unknown()));
     }
 
     @Test
@@ -217,7 +217,7 @@ class RunsTest {
     private RunOutcome.Done retried(String command) {
         send(command);
         run("wait 2500ms", "settle");
-        RunOutcome.Done done = (RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome();
+        RunOutcome.Done done = (RunOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome();
         assertThat(done.isRetry()).isTrue();
         return done;
     }
@@ -341,7 +341,7 @@ class RunsTest {
     }
 
     private List<String> replies() {
-        return ((RunOutcome.Done) ((ClientReply.Ran) cluster.response("")).outcome())
+        return ((RunOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome())
                 .replies().stream().map(RunsTest::text).toList();
     }
 

@@ -29,8 +29,8 @@ final class ScenarioText {
             case ClientReply.Read(ReadOutcome outcome) -> of(outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);
             case ClientReply.Watched(WatchOutcome outcome) -> of(outcome);
-            case ClientReply.Ran(RunOutcome outcome) -> outcome.toString();
-            case ClientReply.Fed fed -> fed.outcome().toString();
+            case ClientReply.Executed(RunOutcome outcome) -> outcome.toString();
+            case ClientReply.Polled fed -> fed.outcome().toString();
         };
     }
 

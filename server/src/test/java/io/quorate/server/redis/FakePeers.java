@@ -162,7 +162,7 @@ final class FakePeers implements Scheduler {
         }
 
         @Override
-        public void send(String worker, Message.Answer answer) {
+        public void send(String worker, Message.QueryReply answer) {
             deliver(worker, peers -> peers.received(self, answer));
         }
 

@@ -121,11 +121,11 @@ final class BlockingPops {
         if (waiter == null) {
             return false;
         }
-        if (response instanceof ClientReply.Ran(RunOutcome.Done done)) {
+        if (response instanceof ClientReply.Executed(RunOutcome.Done done)) {
             answered(waiter, done, unblocked.contains(requestId));
         } else {
             requireFaults(waiter, response);
-            if (response instanceof ClientReply.Ran(RunOutcome.Unknown _)) {
+            if (response instanceof ClientReply.Executed(RunOutcome.Unknown _)) {
                 withoutOutcome.add(waiter);
             }
         }

@@ -209,8 +209,8 @@ public final class Clients {
             return;
         }
         switch (response) {
-            case ClientReply.Ran(RunOutcome outcome) -> redis.onResponse(requestId, outcome);
-            case ClientReply.Fed(FeedOutcome outcome) -> redis.subscriber().onResponse(requestId, outcome);
+            case ClientReply.Executed(RunOutcome outcome) -> redis.onResponse(requestId, outcome);
+            case ClientReply.Polled(FeedOutcome outcome) -> redis.subscriber().onResponse(requestId, outcome);
             case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);

@@ -136,11 +136,11 @@ final class CollectionCalls {
             return blocking.onResponse(requestId, response);
         }
         switch (response) {
-            case ClientReply.Ran(RunOutcome.Done done) -> checkReplies(request, done.replies());
+            case ClientReply.Executed(RunOutcome.Done done) -> checkReplies(request, done.replies());
             case ClientReply.Written(Outcome.Applied _) ->
                 acknowledged(request, request.calls().getFirst(), request.start());
             case ClientReply.Written(Outcome.ConditionFailed _) -> reject(request, 0);
-            case ClientReply.Ran(RunOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
+            case ClientReply.Executed(RunOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
                 requireFaults(request, response);
                 reject(request, 0);
             }

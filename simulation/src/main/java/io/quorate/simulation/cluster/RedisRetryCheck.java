@@ -25,7 +25,7 @@ final class RedisRetryCheck {
 
     void answered(long requestId, ClientReply reply) {
         if (retried.remove(requestId)
-                && reply instanceof ClientReply.Ran(RunOutcome.Done done)
+                && reply instanceof ClientReply.Executed(RunOutcome.Done done)
                 && (!done.isRetry() || done.acks() == 0)) {
             throw new Violation(
                     Invariant.REPEATED_IS_DONE_ONCE,

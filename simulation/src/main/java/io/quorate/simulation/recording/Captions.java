@@ -158,9 +158,11 @@ public final class Captions {
             case ClientReply.Read(ReadOutcome.Found found) ->
                 Answer.done("value " + text(found.record().value()));
             case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("not found");
-            case ClientReply.Watched _, ClientReply.Fed _, ClientReply.Ran(RunOutcome.Done _) -> Answer.done("");
-            case ClientReply.Ran(RunOutcome.Unknown _) -> Answer.UNKNOWN;
-            case ClientReply.Written _, ClientReply.Read _, ClientReply.Ran _, ClientReply.Scanned _ -> Answer.REFUSED;
+            case ClientReply.Watched _, ClientReply.Polled _, ClientReply.Executed(RunOutcome.Done _) ->
+                Answer.done("");
+            case ClientReply.Executed(RunOutcome.Unknown _) -> Answer.UNKNOWN;
+            case ClientReply.Written _, ClientReply.Read _, ClientReply.Executed _, ClientReply.Scanned _ ->
+                Answer.REFUSED;
         };
     }
 

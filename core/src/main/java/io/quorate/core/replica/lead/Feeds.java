@@ -147,6 +147,6 @@ final class Feeds {
     }
 
     private void respond(Origin origin, FeedOutcome outcome) {
-        replica.responder().respond(origin, new ClientReply.Fed(outcome));
+        replica.responder().respond(origin, new ClientReply.Polled(outcome));
     }
 }

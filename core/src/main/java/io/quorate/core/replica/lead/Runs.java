@@ -376,6 +376,6 @@ final class Runs {
     }
 
     private void respond(Origin origin, RunOutcome outcome) {
-        replica.responder().respond(origin, new ClientReply.Ran(outcome));
+        replica.responder().respond(origin, new ClientReply.Executed(outcome));
     }
 }

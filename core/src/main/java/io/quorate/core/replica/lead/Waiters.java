@@ -348,7 +348,7 @@ final class Waiters {
     }
 
     private void wake(Waiter waiter) {
-        replica.responder().respond(waiter.client, new ClientReply.Ran(new RunOutcome.Woken()));
+        replica.responder().respond(waiter.client, new ClientReply.Executed(new RunOutcome.Woken()));
     }
 
     /** Drops waiters. Those whose clients are still connected retry with their tickets. */

@@ -47,7 +47,7 @@ public final class PeerQueries {
         /** Returns false if the message was dropped. */
         boolean send(String worker, Message.Query query);
 
-        void send(String worker, Message.Answer answer);
+        void send(String worker, Message.QueryReply answer);
     }
 
     /** Answers one kind of query. */
@@ -219,10 +219,10 @@ public final class PeerQueries {
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             reply = Errors.failure("ERR worker " + self + " received a malformed query");
         }
-        network.send(worker, new Message.Answer(query.id(), reply));
+        network.send(worker, new Message.QueryReply(query.id(), reply));
     }
 
-    public void received(String worker, Message.Answer answer) {
+    public void received(String worker, Message.QueryReply answer) {
         unresponsive.remove(worker);
         Pending query = pending.get(answer.id());
         if (query != null) {

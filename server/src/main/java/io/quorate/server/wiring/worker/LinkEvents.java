@@ -56,7 +56,7 @@ final class LinkEvents implements PeerEvents {
             case Message.Controllers controllers
             when heartbeats != null -> heartbeats.controllers(controllers.addresses());
             case Message.Query query when queries != null -> queries.received(from.id(), query);
-            case Message.Answer answer when queries != null -> queries.received(from.id(), answer);
+            case Message.QueryReply answer when queries != null -> queries.received(from.id(), answer);
             case Message.Backup backup -> loop.backup(from.id(), backup.content());
             case Message.Forward forward -> forwarded(from, Caller.anonymous(from.id()), forward.request(), message);
             case Message.ForwardAsUser forward ->

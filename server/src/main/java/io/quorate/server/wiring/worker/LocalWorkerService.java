@@ -103,14 +103,14 @@ final class LocalWorkerService implements WorkerService {
             case ClientReply.Read(ReadOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Scanned(ScanOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Watched(WatchOutcome.NotServed(Problem problem, String _)) -> problem.type();
-            case ClientReply.Ran(RunOutcome.NotServed(Problem problem, String _)) -> problem.type();
-            case ClientReply.Ran(RunOutcome.Unknown _) -> "unknown";
-            case ClientReply.Ran(RunOutcome.Done done) when done.acks() > 0 -> "applied";
+            case ClientReply.Executed(RunOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Executed(RunOutcome.Unknown _) -> "unknown";
+            case ClientReply.Executed(RunOutcome.Done done) when done.acks() > 0 -> "applied";
             case ClientReply.Read _,
-                    ClientReply.Ran _,
+                    ClientReply.Executed _,
                     ClientReply.Scanned _,
                     ClientReply.Watched _,
-                    ClientReply.Fed _ -> "served";
+                    ClientReply.Polled _ -> "served";
         };
     }
 
@@ -135,7 +135,7 @@ final class LocalWorkerService implements WorkerService {
         request(
                 new ClientRequest.Run(request),
                 timeoutMillis,
-                response -> callback.accept(((ClientReply.Ran) response).outcome()));
+                response -> callback.accept(((ClientReply.Executed) response).outcome()));
     }
 
     @Override
@@ -148,7 +148,7 @@ final class LocalWorkerService implements WorkerService {
                 caller.user(),
                 request,
                 timeoutMillis,
-                audited(run, response -> callback.accept(((ClientReply.Ran) response).outcome())));
+                audited(run, response -> callback.accept(((ClientReply.Executed) response).outcome())));
     }
 
     @Override

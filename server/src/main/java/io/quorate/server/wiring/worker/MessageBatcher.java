@@ -109,11 +109,11 @@ final class MessageBatcher {
             watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, outcome));
         } else if (reply
                         instanceof
-                        ForwardedReply.Replied(long requestId, ClientReply.Fed(FeedOutcome.Messages messages))
+                        ForwardedReply.Replied(long requestId, ClientReply.Polled(FeedOutcome.Messages messages))
                 && !messages.entries().isEmpty()
                 && !links.replyWritable(worker)) {
             FeedOutcome congested = new FeedOutcome.NotServed(Problem.OVERLOADED, CONGESTED);
-            links.reply(worker, encoded(new ForwardedReply.Replied(requestId, new ClientReply.Fed(congested))));
+            links.reply(worker, encoded(new ForwardedReply.Replied(requestId, new ClientReply.Polled(congested))));
         } else {
             links.reply(worker, encoded(reply));
         }

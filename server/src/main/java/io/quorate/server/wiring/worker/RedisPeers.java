@@ -27,7 +27,7 @@ record RedisPeers(Context context, WorkerLoop loop, PeerLinks links) implements 
                 "",
                 new ClientRequest.Feed(request),
                 request.timeoutMillis(),
-                reply -> callback.accept(((ClientReply.Fed) reply).outcome()));
+                reply -> callback.accept(((ClientReply.Polled) reply).outcome()));
     }
 
     @Override
@@ -46,7 +46,7 @@ record RedisPeers(Context context, WorkerLoop loop, PeerLinks links) implements 
     }
 
     @Override
-    public void send(String worker, Message.Answer answer) {
+    public void send(String worker, Message.QueryReply answer) {
         links.reply(worker, MessageCodecV1.encode(answer));
     }
 
