@@ -144,7 +144,7 @@ final class ChangePlanner {
                 .mapToLong(PartitionReport::sizeBytes)
                 .reduce(0, Math::max);
         int percent = tracker.peer(partition, newMember)
-                .map(peer -> peer.close() ? 100 : Math.max(0, peer.snapshotPercent()))
+                .map(peer -> peer.hasCaughtUp() ? 100 : Math.max(0, peer.snapshotPercent()))
                 .orElse(0);
         return partition.configuration().contains(newMember) ? 0 : size * (100 - percent) / 100;
     }

@@ -43,5 +43,10 @@ public record PartitionReport(
      * @param snapshotPercent the progress of a snapshot transfer, 0 to 100; -1 if there is none
      * @param close whether it is caught up enough to become a member without delaying writes
      */
-    public record PeerProgress(Member member, long matchIndex, boolean learner, int snapshotPercent, boolean close) {}
+    public record PeerProgress(Member member, long matchIndex, boolean learner, int snapshotPercent, boolean close) {
+        /** The component keeps its name because it is a JSON member. */
+        public boolean hasCaughtUp() {
+            return close;
+        }
+    }
 }

@@ -144,7 +144,7 @@ public final class LeaderMonitor {
     /** A damaged leader is replaced only once another member is intact and has nearly caught up. */
     private Optional<String> damage(PartitionState partition, Member leader, PartitionTracker tracker) {
         boolean hasSuccessor = tracker.peers(partition)
-                .filter(peer -> peer.close() && !peer.learner())
+                .filter(peer -> peer.hasCaughtUp() && !peer.learner())
                 .map(PeerProgress::member)
                 .anyMatch(member -> workers.healthy(member) && !tracker.isDamaged(member));
         return tracker.isDamaged(leader) && hasSuccessor && workers.canCommit(partition.configuration())

@@ -134,7 +134,7 @@ public final class Balancer {
         return !tracker.isDamaged(member)
                 && (partition.isLedBy(member)
                         || tracker.peer(partition, member)
-                                .filter(PeerProgress::close)
+                                .filter(PeerProgress::hasCaughtUp)
                                 .isPresent());
     }
 

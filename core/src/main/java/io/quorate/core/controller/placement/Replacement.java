@@ -175,7 +175,7 @@ public final class Replacement {
         return learners.stream()
                 .allMatch(learner -> drains
                         ? workers.alive(learner.member()) && rules.hasCaughtUp(learner, tracker.catchUpTargetIndex)
-                        : learner.close());
+                        : learner.hasCaughtUp());
     }
 
     /** Intact replicas are never replaced by damaged ones only. */
@@ -187,7 +187,7 @@ public final class Replacement {
     static boolean hasCaughtUpQuorum(Configuration target, Optional<PartitionReport> leader) {
         long others = leader.stream()
                 .flatMap(report -> report.peers().stream())
-                .filter(peer -> peer.close() && target.contains(peer.member()))
+                .filter(peer -> peer.hasCaughtUp() && target.contains(peer.member()))
                 .count();
         return others + 1 >= target.writeQuorum();
     }

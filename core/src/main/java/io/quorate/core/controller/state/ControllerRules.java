@@ -66,7 +66,7 @@ public interface ControllerRules {
      * @param targetIndex the end of the leader's log when the leader began replicating to the learner
      */
     default boolean hasCaughtUp(PeerProgress learner, long targetIndex) {
-        return learner.close() && learner.matchIndex() >= targetIndex;
+        return learner.hasCaughtUp() && learner.matchIndex() >= targetIndex;
     }
 
     /** Returns the lowest feature level of the nodes. A node that has not reported may be running the first release. */
