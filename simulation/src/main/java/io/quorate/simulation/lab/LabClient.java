@@ -128,7 +128,7 @@ final class LabClient {
     }
 
     private void respond(int number, String worker, Result result) {
-        String text = Captions.answer(Model.KEY, result).text();
+        String text = Captions.response(Model.KEY, result).text();
         String meaning = switch (result) {
             case Result.Applied _ -> ": the write is acknowledged";
             case Result.Unknown _ -> ": the write may or may not take effect";
@@ -146,7 +146,7 @@ final class LabClient {
         Operation call = history.get(number);
         if (call.endNanos() == Operation.NEVER) {
             history.set(number, call.withResult(recording.nanos(), result));
-            recording.answer(number, Captions.answer(Model.KEY, result));
+            recording.respond(number, Captions.response(Model.KEY, result));
             recording.explain(Recording.CLIENT, "", description);
         }
     }

@@ -19,7 +19,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.simulation.history.Result;
-import io.quorate.simulation.recording.Recording.Answer;
+import io.quorate.simulation.recording.Recording.Response;
 import java.util.Optional;
 
 /** Short labels for log entries, messages and calls. */
@@ -86,7 +86,7 @@ public final class Captions {
             case Message.Forward(ForwardedRequest forwarded) ->
                 Optional.of(call(forwarded.request())).filter(_ -> forwarded.partition() == partition);
             case Message.ForwardReply(ForwardedReply.Replied replied) ->
-                Optional.of(answer(replied.reply()).text());
+                Optional.of(response(replied.reply()).text());
             case Message.ForwardReply _ -> Optional.of("not the leader");
             default -> Optional.of("");
         };
@@ -151,30 +151,30 @@ public final class Captions {
                 : request.describe();
     }
 
-    static Answer answer(ClientReply response) {
+    static Response response(ClientReply response) {
         return switch (response) {
-            case ClientReply.Written(Outcome.Applied _), ClientReply.Scanned(ScanOutcome.Page _) -> Answer.done("ok");
-            case ClientReply.Written(Outcome.Unknown _) -> Answer.UNKNOWN;
+            case ClientReply.Written(Outcome.Applied _), ClientReply.Scanned(ScanOutcome.Page _) -> Response.done("ok");
+            case ClientReply.Written(Outcome.Unknown _) -> Response.UNKNOWN;
             case ClientReply.Read(ReadOutcome.Found found) ->
-                Answer.done("value " + text(found.record().value()));
-            case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("not found");
+                Response.done("value " + text(found.record().value()));
+            case ClientReply.Read(ReadOutcome.Missing _) -> Response.done("not found");
             case ClientReply.Watched _, ClientReply.Polled _, ClientReply.Executed(RunOutcome.Done _) ->
-                Answer.done("");
-            case ClientReply.Executed(RunOutcome.Unknown _) -> Answer.UNKNOWN;
+                Response.done("");
+            case ClientReply.Executed(RunOutcome.Unknown _) -> Response.UNKNOWN;
             case ClientReply.Written _, ClientReply.Read _, ClientReply.Executed _, ClientReply.Scanned _ ->
-                Answer.REFUSED;
+                Response.REFUSED;
         };
     }
 
     /** Returns the label of a call's result. */
-    public static Answer answer(String key, Result result) {
+    public static Response response(String key, Result result) {
         return switch (result) {
             case Result.ReadValue read ->
-                Answer.done(read.value().map(value -> key + "=" + value).orElse("not found"));
+                Response.done(read.value().map(value -> key + "=" + value).orElse("not found"));
             case Result.Applied applied ->
-                Answer.done(applied.total().map(total -> key + "=" + total).orElse("ok"));
-            case Result.ConditionFailed _, Result.NotApplied _ -> Answer.REFUSED;
-            case Result.Unknown _ -> Answer.UNKNOWN;
+                Response.done(applied.total().map(total -> key + "=" + total).orElse("ok"));
+            case Result.ConditionFailed _, Result.NotApplied _ -> Response.REFUSED;
+            case Result.Unknown _ -> Response.UNKNOWN;
         };
     }
 }

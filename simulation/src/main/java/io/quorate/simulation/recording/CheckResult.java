@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  *
  * @param order a linearization of the calls before the violation; each prefix is valid too
  * @param undecided whether the checker reached its step limit
+ * @param breach the first violation, if any. This name and {@code words} are members of the JSON that the lab serves
  */
 public record CheckResult(List<Long> order, boolean undecided, Optional<FirstViolation> breach) {
     private static final LinearizabilityChecker CHECKER = new LinearizabilityChecker(200_000);
@@ -67,7 +68,7 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<FirstVio
     }
 
     private static String describe(Operation call) {
-        String response = Captions.answer(call.key(), call.result()).text();
+        String response = Captions.response(call.key(), call.result()).text();
         return call.client()
                 + switch (call.call()) {
                     case Call.Put put -> " acknowledged " + call.key() + "=" + put.value();

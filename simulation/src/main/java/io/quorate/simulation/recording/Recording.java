@@ -50,12 +50,12 @@ public record Recording(
     }
 
     /** A call as the client saw it, identified by its index in the list. */
-    public record ClientCall(double at, double until, String worker, String text, Answer answer) {}
+    public record ClientCall(double at, double until, String worker, String text, Response answer) {}
 
     /** The response to a call. */
-    public record Answer(Kind kind, String text) {
-        public static final Answer UNKNOWN = new Answer(Kind.UNKNOWN, "unknown");
-        public static final Answer REFUSED = new Answer(Kind.REFUSED, "rejected");
+    public record Response(Kind kind, String text) {
+        public static final Response UNKNOWN = new Response(Kind.UNKNOWN, "unknown");
+        public static final Response REFUSED = new Response(Kind.REFUSED, "rejected");
 
         public enum Kind {
             DONE,
@@ -63,8 +63,8 @@ public record Recording(
             UNKNOWN
         }
 
-        public static Answer done(String text) {
-            return new Answer(Kind.DONE, text);
+        public static Response done(String text) {
+            return new Response(Kind.DONE, text);
         }
     }
 

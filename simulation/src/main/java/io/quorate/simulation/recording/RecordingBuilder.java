@@ -1,7 +1,7 @@
 package io.quorate.simulation.recording;
 
 import io.quorate.simulation.machine.Timeline;
-import io.quorate.simulation.recording.Recording.Answer;
+import io.quorate.simulation.recording.Recording.Response;
 import io.quorate.simulation.recording.Recording.ClientCall;
 import io.quorate.simulation.recording.Recording.Flight;
 import io.quorate.simulation.recording.Recording.Frame;
@@ -110,10 +110,10 @@ public final class RecordingBuilder {
 
     public int call(String worker, String text) {
         seen.clear();
-        return add(calls, new ClientCall(now(), Recording.NEVER, worker, text, Answer.UNKNOWN));
+        return add(calls, new ClientCall(now(), Recording.NEVER, worker, text, Response.UNKNOWN));
     }
 
-    public void answer(int call, Answer response) {
+    public void respond(int call, Response response) {
         ClientCall previous = calls.get(call);
         calls.set(call, new ClientCall(previous.at(), now(), previous.worker(), previous.text(), response));
     }

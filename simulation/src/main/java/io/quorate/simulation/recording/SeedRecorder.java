@@ -48,7 +48,7 @@ public final class SeedRecorder {
                 calls.put(requestId, recording.call(worker, Captions.call(request)));
             case Event.ResponseSent replied ->
                 Optional.ofNullable(calls.remove(replied.requestId()))
-                        .ifPresent(call -> recording.answer(call, Captions.answer(replied.reply())));
+                        .ifPresent(call -> recording.respond(call, Captions.response(replied.reply())));
             case Event.StepCompleted _
             when recording.isFull() || recording.now() > untilMillis -> {
                 truncated = true;

@@ -13,7 +13,7 @@ public interface Responder {
 
     void respond(Origin origin, ClientReply response);
 
-    /** Returns a request that is in no log, so that it can be retried on the leader. */
+    /** Rejects a request that was never appended, and returns it, so that it can be retried on the leader. */
     void notLeader(Origin origin, long term);
 
     default void written(Origin origin, Outcome outcome) {

@@ -56,7 +56,7 @@ final class Dispatcher {
         this.routes = routes;
     }
 
-    /** An unsupported method needs the permission of its path's last row, and an unknown path needs {@code ADMIN}. */
+    /** An unsupported method needs the permission of the last route for its path, and an unknown path needs {@code ADMIN}. */
     Permission permission(Exchange exchange) {
         Permission permission = files.has(exchange.path()) ? Permission.NONE : Permission.ADMIN;
         for (Route route : routes) {

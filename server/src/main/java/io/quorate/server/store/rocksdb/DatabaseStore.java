@@ -318,7 +318,7 @@ final class DatabaseStore implements KeyValueStore {
         ReplicaState state = replicas.state(partition);
         if (state != null) {
             try (var _ = database.enter()) {
-                database.removeUnowned(partition, state.keyGeneration());
+                database.removeUnreferenced(partition, state.keyGeneration());
             }
         }
     }

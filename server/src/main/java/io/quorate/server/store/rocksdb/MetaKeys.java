@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 final class MetaKeys {
     static final byte FORMAT = 0;
     static final byte REPLICA = 1;
-    static final byte UNOWNED = 2;
+    static final byte UNREFERENCED = 2;
 
     private MetaKeys() {}
 
@@ -29,9 +29,9 @@ final class MetaKeys {
                 .array();
     }
 
-    static byte[] unowned(int partition, int keyGeneration) {
+    static byte[] unreferenced(int partition, int keyGeneration) {
         return ByteBuffer.allocate(1 + 2 * Integer.BYTES)
-                .put(UNOWNED)
+                .put(UNREFERENCED)
                 .putInt(partition)
                 .putInt(keyGeneration)
                 .array();

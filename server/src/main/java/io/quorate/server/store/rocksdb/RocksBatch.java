@@ -73,12 +73,12 @@ final class RocksBatch implements AutoCloseable {
         put(RocksFamily.META, MetaKeys.format(), StoreFormat.encode(version).toArray());
     }
 
-    void markUnowned(int partition, int keyGeneration) {
-        put(RocksFamily.META, MetaKeys.unowned(partition, keyGeneration), new byte[0]);
+    void markUnreferenced(int partition, int keyGeneration) {
+        put(RocksFamily.META, MetaKeys.unreferenced(partition, keyGeneration), new byte[0]);
     }
 
-    void unmarkUnowned(int partition, int keyGeneration) {
-        delete(RocksFamily.META, MetaKeys.unowned(partition, keyGeneration));
+    void unmarkUnreferenced(int partition, int keyGeneration) {
+        delete(RocksFamily.META, MetaKeys.unreferenced(partition, keyGeneration));
     }
 
     void write() {

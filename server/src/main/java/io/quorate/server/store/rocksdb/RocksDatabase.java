@@ -184,13 +184,13 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /**
-     * Deletes an unowned key generation. If a replica owned it, the unowned marker must already be flushed. Whole files
+     * Deletes an unreferenced key generation. If a replica owned it, the unreferenced marker must already be flushed. Whole files
      * are deleted immediately unless a snapshot is open; compaction reclaims the rest.
      */
-    void removeUnowned(int partition, int keyGeneration) {
+    void removeUnreferenced(int partition, int keyGeneration) {
         try (RocksBatch batch = batch(0)) {
             batch.deleteGeneration(partition, keyGeneration);
-            batch.unmarkUnowned(partition, keyGeneration);
+            batch.unmarkUnreferenced(partition, keyGeneration);
             batch.write();
             if (snapshots.isEmpty()) {
                 byte[] from = DataKeys.begin(partition, keyGeneration);

@@ -35,7 +35,7 @@ final class RocksReplicas {
         this.database = database;
     }
 
-    /** Checks the format, loads the meta records and removes unowned keys. */
+    /** Checks the format, loads the meta records and removes unreferenced keys. */
     static RocksReplicas load(RocksDatabase database) throws StoreOpenException {
         checkFormat(database);
         RocksReplicas replicas = new RocksReplicas(database);
@@ -43,7 +43,7 @@ final class RocksReplicas {
             for (; cursor.valid(); cursor.next()) {
                 replicas.register(ReplicaStateV3.decode(Bytes.wrap(cursor.value())), cursor.key());
             }
-            replicas.removeUnowned();
+            replicas.removeUnreferenced();
         } catch (MalformedException | DamagedException e) {
             throw StoreFormat.damaged(database.directory(), "invalid replica meta record", e);
         }
@@ -75,13 +75,13 @@ final class RocksReplicas {
         lastKeyGeneration.accumulateAndGet(state.keyGeneration(), Math::max);
     }
 
-    private void removeUnowned() {
-        try (RocksCursor cursor = database.metaCursor(MetaKeys.UNOWNED)) {
+    private void removeUnreferenced() {
+        try (RocksCursor cursor = database.metaCursor(MetaKeys.UNREFERENCED)) {
             for (; cursor.valid(); cursor.next()) {
                 ByteBuffer key = ByteBuffer.wrap(cursor.key()).position(1);
                 int partition = key.getInt();
                 int keyGeneration = key.getInt();
-                database.removeUnowned(partition, keyGeneration);
+                database.removeUnreferenced(partition, keyGeneration);
                 lastKeyGeneration.accumulateAndGet(keyGeneration, Math::max);
             }
         }
@@ -124,7 +124,7 @@ final class RocksReplicas {
             put(next);
         } else {
             Keys obsolete = new Keys(current.meta().partition(), current.keyGeneration());
-            batch.markUnowned(obsolete.partition(), obsolete.keyGeneration());
+            batch.markUnreferenced(obsolete.partition(), obsolete.keyGeneration());
             batch.write();
             put(next);
             replaced.add(obsolete);
@@ -140,7 +140,7 @@ final class RocksReplicas {
         database.flush();
         for (Keys keys : removable) {
             if (replaced.remove(keys)) {
-                database.removeUnowned(keys.partition(), keys.keyGeneration());
+                database.removeUnreferenced(keys.partition(), keys.keyGeneration());
             }
         }
     }

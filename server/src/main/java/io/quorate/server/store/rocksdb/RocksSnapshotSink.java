@@ -10,7 +10,7 @@ import io.quorate.server.store.SnapshotChunkReader;
 import io.quorate.server.store.SpaceKey;
 
 /**
- * Receives a snapshot under a fresh key generation, which is marked as unowned until the install.
+ * Receives a snapshot under a fresh key generation, which is marked as unreferenced until the install.
  *
  * <p>An atomic flush persists a prefix of all writes, so keys on disk always have either the marker or a replica that
  * owns them. Marked keys left by a crash are removed at startup.
@@ -30,7 +30,7 @@ final class RocksSnapshotSink implements SnapshotSink {
         this.partition = partition;
         this.keyGeneration = replicas.freshKeyGeneration();
         try (RocksBatch batch = database.batch(0)) {
-            batch.markUnowned(partition, keyGeneration);
+            batch.markUnreferenced(partition, keyGeneration);
             batch.write();
         }
     }
@@ -56,7 +56,7 @@ final class RocksSnapshotSink implements SnapshotSink {
             synchronized (replicas.lock(partition)) {
                 ReplicaState current = replicas.state(partition);
                 GenerationRule.checkInstall(current == null ? null : current.meta(), meta, partition);
-                batch.unmarkUnowned(partition, keyGeneration);
+                batch.unmarkUnreferenced(partition, keyGeneration);
                 replicas.change(batch, current, new ReplicaState(meta, keyGeneration));
             }
             finished = true;
@@ -69,7 +69,7 @@ final class RocksSnapshotSink implements SnapshotSink {
         if (!finished) {
             finished = true;
             try (var _ = database.enter()) {
-                database.removeUnowned(partition, keyGeneration);
+                database.removeUnreferenced(partition, keyGeneration);
             }
         }
     }

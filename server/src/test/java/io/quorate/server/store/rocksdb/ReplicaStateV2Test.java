@@ -121,7 +121,7 @@ class ReplicaStateV2Test {
                         Bytes.utf8("meta"));
         assertThat(hex(Bytes.wrap(MetaKeys.format()))).isEqualTo("00");
         assertThat(hex(Bytes.wrap(MetaKeys.replica(5)))).isEqualTo("01" + "00000005");
-        assertThat(hex(Bytes.wrap(MetaKeys.unowned(5, 17)))).isEqualTo("02" + "00000005" + "00000011");
+        assertThat(hex(Bytes.wrap(MetaKeys.unreferenced(5, 17)))).isEqualTo("02" + "00000005" + "00000011");
     }
 
     @Test
