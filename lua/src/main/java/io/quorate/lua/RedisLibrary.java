@@ -62,13 +62,13 @@ final class RedisLibrary {
     private static Object command(Call call, boolean raisesErrors) {
         Optional<String> rejection = rejection(call);
         Reply reply = rejection.isPresent()
-                ? new Reply.Failure("ERR " + rejection.get())
+                ? new Reply.ErrorReply("ERR " + rejection.get())
                 : call.machine.host.call(argv(call));
         // This also ends the run if the command has exceeded the budget.
         call.meter.charge(COMMAND_WORK);
-        call.meter.unwind(reply instanceof Reply.Failure ? 1 : 0);
+        call.meter.unwind(reply instanceof Reply.ErrorReply ? 1 : 0);
         Object value = new Replies(call.machine).toValue(reply);
-        if (raisesErrors && reply instanceof Reply.Failure) {
+        if (raisesErrors && reply instanceof Reply.ErrorReply) {
             throw new LuaError(value);
         }
         return value;

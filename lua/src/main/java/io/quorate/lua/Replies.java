@@ -35,20 +35,20 @@ final class Replies {
                 yield Values.fromBytes(bytes);
             }
             case Reply.Simple(String text) -> Table.of(meter, "ok", string(text));
-            case Reply.Failure(String text) -> Table.of(meter, "err", string(text));
+            case Reply.ErrorReply(String text) -> Table.of(meter, "err", string(text));
             case Reply.Null _, Reply.NullArray _ -> isResp3 ? NIL : false;
             case Reply.Bool(boolean value) -> isResp3 ? (Object) value : (Object) (value ? 1.0 : 0.0);
-            case Reply.Real(String text) ->
+            case Reply.DoubleReply(String text) ->
                 isResp3 ? Table.of(meter, "double", Numbers.parse(text, meter)) : string(text);
             case Reply.BigNumber(String digits) ->
                 isResp3 ? Table.of(meter, "big_number", string(digits)) : string(digits);
             case Reply.Verbatim(String text) -> isResp3 ? verbatim(text) : string(text);
             case Reply.Array(List<Reply> items) -> array(items);
             case Reply.Push(List<Reply> items) -> array(items);
-            case Reply.Members(List<Reply> items) -> isResp3 ? set(items) : array(items);
-            case Reply.Pairs(var pairs) -> isResp3 ? map(pairs) : array(Reply.flattened(pairs));
-            case Reply.Tuples(var pairs) -> array(isResp3 ? Reply.nested(pairs) : Reply.flattened(pairs));
-            case Reply.Groups(var pairs) -> isResp3 ? map(pairs) : array(Reply.nested(pairs));
+            case Reply.SetReply(List<Reply> items) -> isResp3 ? set(items) : array(items);
+            case Reply.MapReply(var pairs) -> isResp3 ? map(pairs) : array(Reply.flattened(pairs));
+            case Reply.PairArray(var pairs) -> array(isResp3 ? Reply.nested(pairs) : Reply.flattened(pairs));
+            case Reply.NestedMap(var pairs) -> isResp3 ? map(pairs) : array(Reply.nested(pairs));
         };
     }
 
@@ -108,13 +108,13 @@ final class Replies {
     private Reply fromTable(Table table, int depth) {
         meter.charge(VALUE_WORK);
         if (table.get("err") instanceof String text) {
-            return new Reply.Failure(line(text));
+            return new Reply.ErrorReply(line(text));
         }
         if (table.get("ok") instanceof String text) {
             return new Reply.Simple(line(text));
         }
         if (table.get("double") instanceof Double number) {
-            return new Reply.Real(Numbers.format(number, Numbers.EXACT_DIGITS, meter));
+            return new Reply.DoubleReply(Numbers.format(number, Numbers.EXACT_DIGITS, meter));
         }
         if (table.get("big_number") instanceof String digits) {
             return new Reply.BigNumber(line(digits));
@@ -130,14 +130,14 @@ final class Replies {
             for (int position = map.seek(0); position >= 0; position = map.seek(position + 1)) {
                 pairs.add(Map.entry(toReply(map.keyAt(position), depth), toReply(map.valueAt(position), depth)));
             }
-            return new Reply.Pairs(pairs);
+            return new Reply.MapReply(pairs);
         }
         List<Reply> items = new ArrayList<>();
         if (table.get("set") instanceof Table set) {
             for (int position = set.seek(0); position >= 0; position = set.seek(position + 1)) {
                 items.add(toReply(set.keyAt(position), depth));
             }
-            return new Reply.Members(items);
+            return new Reply.SetReply(items);
         }
         for (Object item = table.item(1); !isNil(item); item = table.item(items.size() + 1L)) {
             items.add(toReply(item, depth));

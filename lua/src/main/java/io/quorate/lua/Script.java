@@ -91,6 +91,7 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) i
         String place = machine.frame().builtins > 1
                 ? "=[C]:-1"
                 : "@user_script:" + machine.frame().line();
-        return new Reply.Failure(Values.toLine(message) + " script: " + Values.fromBytes(sha1) + ", on " + place + ".");
+        return new Reply.ErrorReply(
+                Values.toLine(message) + " script: " + Values.fromBytes(sha1) + ", on " + place + ".");
     }
 }

@@ -43,18 +43,18 @@ final class FakeHost implements ScriptEngine.Host {
             case Reply.Bulk(Bytes bytes) -> quote(bytes.toArray());
             case Reply.Int(long number) -> Long.toString(number);
             case Reply.Simple(String text) -> "+" + text;
-            case Reply.Failure(String text) -> "-" + text.replaceAll("script: [0-9a-f]{40}", "script: SHA");
+            case Reply.ErrorReply(String text) -> "-" + text.replaceAll("script: [0-9a-f]{40}", "script: SHA");
             case Reply.Null _, Reply.NullArray _ -> "nil";
             case Reply.Bool(boolean value) -> value ? "#t" : "#f";
-            case Reply.Real(String text) -> "," + text;
+            case Reply.DoubleReply(String text) -> "," + text;
             case Reply.BigNumber(String digits) -> "(" + digits;
             case Reply.Verbatim(String text) -> "=" + quote(text.getBytes(UTF_8));
             case Reply.Array(List<Reply> items) -> describe(items);
-            case Reply.Members(List<Reply> items) -> "~" + describe(items);
+            case Reply.SetReply(List<Reply> items) -> "~" + describe(items);
             case Reply.Push(List<Reply> items) -> ">" + describe(items);
-            case Reply.Pairs(var pairs) -> "%" + describe(Reply.flattened(pairs));
-            case Reply.Groups(var pairs) -> "%" + describe(Reply.flattened(pairs));
-            case Reply.Tuples(var pairs) -> describe(Reply.nested(pairs));
+            case Reply.MapReply(var pairs) -> "%" + describe(Reply.flattened(pairs));
+            case Reply.NestedMap(var pairs) -> "%" + describe(Reply.flattened(pairs));
+            case Reply.PairArray(var pairs) -> describe(Reply.nested(pairs));
         };
     }
 
@@ -84,10 +84,10 @@ final class FakeHost implements ScriptEngine.Host {
             case "EXISTS" -> Reply.flag(data.containsKey(argv.get(1)));
             case "SET" -> store(argv.get(1), argv.get(2));
             // As if the hash were {f: v}, the set {m}, and the score 1.5.
-            case "HGETALL" -> new Reply.Pairs(List.of(Map.entry(Reply.bulk("f"), Reply.bulk("v"))));
-            case "SMEMBERS" -> new Reply.Members(List.of(Reply.bulk("m")));
-            case "ZSCORE" -> new Reply.Real("1.5");
-            default -> new Reply.Failure("ERR Unknown Redis command called from script");
+            case "HGETALL" -> new Reply.MapReply(List.of(Map.entry(Reply.bulk("f"), Reply.bulk("v"))));
+            case "SMEMBERS" -> new Reply.SetReply(List.of(Reply.bulk("m")));
+            case "ZSCORE" -> new Reply.DoubleReply("1.5");
+            default -> new Reply.ErrorReply("ERR Unknown Redis command called from script");
         };
     }
 
@@ -98,7 +98,7 @@ final class FakeHost implements ScriptEngine.Host {
 
     private Reply store(Bytes key, Bytes value) {
         if (!mayWrite) {
-            return new Reply.Failure("ERR Write commands are not allowed from read-only scripts.");
+            return new Reply.ErrorReply("ERR Write commands are not allowed from read-only scripts.");
         }
         data.put(key, value);
         return Reply.OK;

@@ -72,7 +72,7 @@ public final class Budget {
     }
 
     /** The reply of a unit that was stopped. */
-    public Reply.Failure failure() {
-        return new Reply.Failure("ERR " + exceeded + "; nothing was changed");
+    public Reply.ErrorReply failure() {
+        return new Reply.ErrorReply("ERR " + exceeded + "; nothing was changed");
     }
 }

@@ -6,7 +6,7 @@ public final class CommandException extends Exception {
         super(message, null, false, false);
     }
 
-    public Reply.Failure reply() {
-        return new Reply.Failure(String.valueOf(getMessage()));
+    public Reply.ErrorReply reply() {
+        return new Reply.ErrorReply(String.valueOf(getMessage()));
     }
 }

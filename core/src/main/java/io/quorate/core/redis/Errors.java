@@ -23,7 +23,7 @@ public final class Errors {
     public static final String CONTENDED =
             "TRYAGAIN the keys were changed by others at every attempt; nothing was written";
 
-    public static final Reply.Failure NO_SCRIPT = failure("NOSCRIPT No matching script. Please use EVAL.");
+    public static final Reply.ErrorReply NO_SCRIPT = failure("NOSCRIPT No matching script. Please use EVAL.");
 
     /** How much of a client's input an error quotes. */
     private static final int MAX_QUOTED = 128;
@@ -48,8 +48,8 @@ public final class Errors {
                 + " is available once every node has been upgraded to 0.3.0; 'quorate status' shows which are not");
     }
 
-    public static Reply.Failure failure(String text) {
-        return new Reply.Failure(text);
+    public static Reply.ErrorReply failure(String text) {
+        return new Reply.ErrorReply(text);
     }
 
     public static CommandException syntax() {
@@ -97,24 +97,24 @@ public final class Errors {
         return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) : text;
     }
 
-    public static Reply.Failure of(Problem problem, String detail) {
+    public static Reply.ErrorReply of(Problem problem, String detail) {
         return failure(problem.redisError() + " " + detail);
     }
 
-    public static Reply.Failure of(Denial rejection) {
+    public static Reply.ErrorReply of(Denial rejection) {
         return of(rejection.problem(), rejection.detail());
     }
 
     /** A timed-out read has no side effects, so it is reported as retryable instead of unknown. */
-    public static Reply.Failure ofRead(Problem problem, String detail) {
+    public static Reply.ErrorReply ofRead(Problem problem, String detail) {
         return problem == Problem.DEADLINE ? failure(DEADLINE) : of(problem, detail);
     }
 
-    public static Reply.Failure of(ScanOutcome.NotServed failure) {
+    public static Reply.ErrorReply of(ScanOutcome.NotServed failure) {
         return ofRead(failure.problem(), failure.detail());
     }
 
-    public static Reply.Failure of(Outcome.Unknown unknown) {
+    public static Reply.ErrorReply of(Outcome.Unknown unknown) {
         return failure(Problem.DEADLINE.redisError() + " the write may or may not have been applied"
                 + (unknown.forgotten() ? ", and nobody will tell" : ""));
     }

@@ -24,7 +24,7 @@ public sealed interface Reply {
     record Simple(String text) implements Reply {}
 
     /** An error: usually an upper-case prefix, then a message. */
-    record Failure(String text) implements Reply {}
+    record ErrorReply(String text) implements Reply {}
 
     record Int(long number) implements Reply {}
 
@@ -41,7 +41,7 @@ public sealed interface Reply {
     record Bool(boolean value) implements Reply {}
 
     /** A floating-point number as Redis prints it; a bulk string in RESP2. */
-    record Real(String text) implements Reply {}
+    record DoubleReply(String text) implements Reply {}
 
     /** An integer of any size; a bulk string in RESP2. */
     record BigNumber(String digits) implements Reply {}
@@ -53,8 +53,8 @@ public sealed interface Reply {
     }
 
     /** A set; an array in RESP2. */
-    record Members(List<Reply> items) implements Reply {
-        public Members {
+    record SetReply(List<Reply> items) implements Reply {
+        public SetReply {
             items = List.copyOf(items);
         }
     }
@@ -67,22 +67,22 @@ public sealed interface Reply {
     }
 
     /** A map; a flat array in RESP2. */
-    record Pairs(List<Map.Entry<Reply, Reply>> items) implements Reply {
-        public Pairs {
+    record MapReply(List<Map.Entry<Reply, Reply>> items) implements Reply {
+        public MapReply {
             items = List.copyOf(items);
         }
     }
 
     /** An array of arrays of two elements, such as members with their scores; a flat array in RESP2. */
-    record Tuples(List<Map.Entry<Reply, Reply>> items) implements Reply {
-        public Tuples {
+    record PairArray(List<Map.Entry<Reply, Reply>> items) implements Reply {
+        public PairArray {
             items = List.copyOf(items);
         }
     }
 
     /** A map, such as the entries of several streams; an array of arrays of two elements in RESP2. */
-    record Groups(List<Map.Entry<Reply, Reply>> items) implements Reply {
-        public Groups {
+    record NestedMap(List<Map.Entry<Reply, Reply>> items) implements Reply {
+        public NestedMap {
             items = List.copyOf(items);
         }
     }
@@ -114,17 +114,17 @@ public sealed interface Reply {
                 + switch (reply) {
                     case Bulk(Bytes bytes) -> bytes.length();
                     case Simple(String text) -> 3L * text.length();
-                    case Failure(String text) -> 3L * text.length();
+                    case ErrorReply(String text) -> 3L * text.length();
                     case Verbatim(String text) -> 3L * text.length();
-                    case Real(String text) -> 3L * text.length();
+                    case DoubleReply(String text) -> 3L * text.length();
                     case BigNumber(String digits) -> 3L * digits.length();
                     case Int _, Null _, NullArray _, Bool _ -> 0L;
                     case Array(List<Reply> items) -> size(items);
-                    case Members(List<Reply> items) -> size(items);
+                    case SetReply(List<Reply> items) -> size(items);
                     case Push(List<Reply> items) -> size(items);
-                    case Pairs(var items) -> sizeOfPairs(items);
-                    case Tuples(var items) -> sizeOfPairs(items);
-                    case Groups(var items) -> sizeOfPairs(items);
+                    case MapReply(var items) -> sizeOfPairs(items);
+                    case PairArray(var items) -> sizeOfPairs(items);
+                    case NestedMap(var items) -> sizeOfPairs(items);
                 };
     }
 

@@ -26,7 +26,7 @@ public interface ScriptEngine {
     interface Host {
 
         /**
-         * Runs a command for {@code redis.call} or {@code redis.pcall}; an error is a {@link Reply.Failure}.
+         * Runs a command for {@code redis.call} or {@code redis.pcall}; an error is a {@link Reply.ErrorReply}.
          *
          * @param argv at least one
          */

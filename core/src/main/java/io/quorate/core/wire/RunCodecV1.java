@@ -261,9 +261,9 @@ public final class RunCodecV1 {
     static void writeReply(ByteWriter writer, Reply reply) {
         switch (reply) {
             case Reply.Simple(String text) -> typed(writer, '+').text(text, MAX);
-            case Reply.Failure(String text) -> typed(writer, '-').text(text, MAX);
+            case Reply.ErrorReply(String text) -> typed(writer, '-').text(text, MAX);
             case Reply.Verbatim(String text) -> typed(writer, '=').text(text, MAX);
-            case Reply.Real(String text) -> typed(writer, ',').text(text, MAX);
+            case Reply.DoubleReply(String text) -> typed(writer, ',').text(text, MAX);
             case Reply.BigNumber(String digits) -> typed(writer, '(').text(digits, MAX);
             case Reply.Int(long number) -> typed(writer, ':').zigzag(number);
             case Reply.Bulk(Bytes bytes) -> typed(writer, '$').bytes(bytes, MAX);
@@ -271,11 +271,11 @@ public final class RunCodecV1 {
             case Reply.Null _ -> writer.u8('_');
             case Reply.NullArray _ -> writer.u8('0');
             case Reply.Array(var items) -> typed(writer, '*').list(items, MAX, RunCodecV1::writeReply);
-            case Reply.Members(var items) -> typed(writer, '~').list(items, MAX, RunCodecV1::writeReply);
+            case Reply.SetReply(var items) -> typed(writer, '~').list(items, MAX, RunCodecV1::writeReply);
             case Reply.Push(var items) -> typed(writer, '>').list(items, MAX, RunCodecV1::writeReply);
-            case Reply.Pairs(var items) -> writePairs(typed(writer, '%'), items);
-            case Reply.Tuples(var items) -> writePairs(typed(writer, 't'), items);
-            case Reply.Groups(var items) -> writePairs(typed(writer, 'g'), items);
+            case Reply.MapReply(var items) -> writePairs(typed(writer, '%'), items);
+            case Reply.PairArray(var items) -> writePairs(typed(writer, 't'), items);
+            case Reply.NestedMap(var items) -> writePairs(typed(writer, 'g'), items);
         }
     }
 
@@ -306,9 +306,9 @@ public final class RunCodecV1 {
         int type = reader.u8();
         return switch (type) {
             case '+' -> new Reply.Simple(reader.text(MAX));
-            case '-' -> new Reply.Failure(reader.text(MAX));
+            case '-' -> new Reply.ErrorReply(reader.text(MAX));
             case '=' -> new Reply.Verbatim(reader.text(MAX));
-            case ',' -> new Reply.Real(reader.text(MAX));
+            case ',' -> new Reply.DoubleReply(reader.text(MAX));
             case '(' -> new Reply.BigNumber(reader.text(MAX));
             case ':' -> new Reply.Int(reader.zigzag());
             case '$' -> new Reply.Bulk(reader.bytes(MAX));
@@ -316,11 +316,11 @@ public final class RunCodecV1 {
             case '_' -> Reply.NULL;
             case '0' -> new Reply.NullArray();
             case '*' -> new Reply.Array(readReplies(reader, depth + 1));
-            case '~' -> new Reply.Members(readReplies(reader, depth + 1));
+            case '~' -> new Reply.SetReply(readReplies(reader, depth + 1));
             case '>' -> new Reply.Push(readReplies(reader, depth + 1));
-            case '%' -> new Reply.Pairs(readPairs(reader, depth + 1));
-            case 't' -> new Reply.Tuples(readPairs(reader, depth + 1));
-            case 'g' -> new Reply.Groups(readPairs(reader, depth + 1));
+            case '%' -> new Reply.MapReply(readPairs(reader, depth + 1));
+            case 't' -> new Reply.PairArray(readPairs(reader, depth + 1));
+            case 'g' -> new Reply.NestedMap(readPairs(reader, depth + 1));
             default -> throw reader.unknown("reply type", type);
         };
     }

@@ -43,23 +43,23 @@ final class RedisSamples {
 
     private static final List<Reply> REPLIES = List.of(
             Reply.OK,
-            new Reply.Failure("ERR no"),
+            new Reply.ErrorReply("ERR no"),
             new Reply.Int(-7),
             new Reply.Bulk(KEY),
             new Reply.Verbatim("é"),
             Reply.NULL,
             new Reply.NullArray(),
             new Reply.Bool(true),
-            new Reply.Real("1.5"),
+            new Reply.DoubleReply("1.5"),
             new Reply.BigNumber("99999999999999999999"),
             new Reply.Array(List.of(Reply.ONE, new Reply.Array(List.of()))),
-            new Reply.Members(List.of(Reply.ZERO)),
+            new Reply.SetReply(List.of(Reply.ZERO)),
             new Reply.Push(List.of(Reply.NULL)),
-            new Reply.Pairs(List.of(Map.entry(Reply.OK, Reply.ONE))));
+            new Reply.MapReply(List.of(Map.entry(Reply.OK, Reply.ONE))));
 
     private static final List<Reply> PAIRS = List.of(
-            new Reply.Tuples(List.of(Map.entry(Reply.ZERO, Reply.ONE))),
-            new Reply.Groups(List.of(Map.entry(Reply.ONE, Reply.ZERO))));
+            new Reply.PairArray(List.of(Map.entry(Reply.ZERO, Reply.ONE))),
+            new Reply.NestedMap(List.of(Map.entry(Reply.ONE, Reply.ZERO))));
 
     private RedisSamples() {}
 

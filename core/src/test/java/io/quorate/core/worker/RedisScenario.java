@@ -127,7 +127,7 @@ abstract class RedisScenario {
         return replies.stream()
                 .map(reply -> switch (reply) {
                     case Reply.Simple(String text) -> text;
-                    case Reply.Failure(String text) -> text;
+                    case Reply.ErrorReply(String text) -> text;
                     case Reply.Int(long number) -> Long.toString(number);
                     case Reply.Bulk(Bytes bytes) -> bytes.toString();
                     case Reply.Array(List<Reply> items) -> "[" + text(items) + "]";

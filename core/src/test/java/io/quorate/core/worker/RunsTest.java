@@ -348,13 +348,13 @@ class RunsTest {
     static String text(Reply reply) {
         return switch (reply) {
             case Reply.Simple(String text) -> text;
-            case Reply.Failure(String text) -> text;
+            case Reply.ErrorReply(String text) -> text;
             case Reply.Int(long number) -> Long.toString(number);
             case Reply.Bulk(Bytes bytes) -> bytes.toString();
             case Reply.Array(List<Reply> items) ->
                 items.stream().map(RunsTest::text).collect(Collectors.joining(","));
-            case Reply.Real(String text) -> text;
-            case Reply.Groups(var items) -> text(new Reply.Array(Reply.nested(items)));
+            case Reply.DoubleReply(String text) -> text;
+            case Reply.NestedMap(var items) -> text(new Reply.Array(Reply.nested(items)));
             default -> "nil";
         };
     }

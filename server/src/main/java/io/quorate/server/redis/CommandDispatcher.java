@@ -233,7 +233,7 @@ final class CommandDispatcher {
 
     /** A script can return any error, so only known prefixes become metric labels. */
     private static String outcome(Reply reply) {
-        if (!(reply instanceof Reply.Failure(String text))) {
+        if (!(reply instanceof Reply.ErrorReply(String text))) {
             return "ok";
         }
         String prefix = text.substring(0, Math.max(0, text.indexOf(' ')));

@@ -197,7 +197,7 @@ final class KeyCalls {
         private int remaining;
         private long count;
         private long bytes;
-        private Reply.@Nullable Failure failure;
+        private Reply.@Nullable ErrorReply failure;
 
         ReplyAggregator(int keys, int parts, Consumer<Reply> callback) {
             this.values = new Reply[keys];
@@ -216,7 +216,7 @@ final class KeyCalls {
             }
             if (failure == null) {
                 switch (reply) {
-                    case Reply.Failure first -> failure = first;
+                    case Reply.ErrorReply first -> failure = first;
                     case Reply.Int(long number) -> count += number;
                     case Reply.Array(List<Reply> items) ->
                         IntStream.range(0, items.size()).forEach(item -> values[indexes.get(item)] = items.get(item));

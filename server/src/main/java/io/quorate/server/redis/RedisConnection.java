@@ -34,7 +34,7 @@ final class RedisConnection {
 
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
 
-    private static final Reply CLOSING = new Reply.Failure("UNBLOCKED the connection is closing; nothing was taken");
+    private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing; nothing was taken");
 
     /** What the connections of a worker share. */
     record Shared(
@@ -204,7 +204,7 @@ final class RedisConnection {
 
     /** Closes the connection after the pending replies and a final error. */
     private void end(String why) {
-        pipeline.addReply(new Reply.Failure(why), client.protocol());
+        pipeline.addReply(new Reply.ErrorReply(why), client.protocol());
         closesWhenWritten = true;
     }
 

@@ -72,7 +72,7 @@ class CommandDispatcherTest {
 
     @Test
     void anErrorOfAScriptDoesNotBecomeAMetricLabel() {
-        cluster.nextRuns.add(new RunOutcome.Done(List.of(new Reply.Failure("user7")), 0, 0, false));
+        cluster.nextRuns.add(new RunOutcome.Done(List.of(new Reply.ErrorReply("user7")), 0, 0, false));
         assertThat(connection.call("GET a")).isEqualTo("-user7");
         assertThat(connection.metered).containsExactly("string err");
     }

@@ -154,9 +154,9 @@ final class BlockingPops {
                     send(waiter);
                 }
             });
-        } else if (reply instanceof Reply.Failure(String text) && text.startsWith(Problem.DISK_FULL.redisError())) {
+        } else if (reply instanceof Reply.ErrorReply(String text) && text.startsWith(Problem.DISK_FULL.redisError())) {
             requireFaults(waiter, text);
-        } else if (reply instanceof Reply.Failure(String text)
+        } else if (reply instanceof Reply.ErrorReply(String text)
                 ? !text.startsWith("WRONGTYPE")
                 : waiter.command().getLast().equals("0") && !wasUnblocked) {
             throw waiter.log().violation(Invariant.WAITERS_ARE_SERVED, waiter.command() + " returned " + reply);

@@ -80,10 +80,10 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
             case Reply.Bulk(Bytes bytes) -> bytes.asUtf8().stream().filter(CollectionCall::isElement);
             case Reply.Int(long number) -> Stream.of(Long.toString(number));
             case Reply.Simple(String text) -> Stream.of(text);
-            case Reply.Failure(String text) -> Stream.of(text.split(" ", 2)[0]);
+            case Reply.ErrorReply(String text) -> Stream.of(text.split(" ", 2)[0]);
             case Reply.Array(List<Reply> items) -> items.stream().flatMap(CollectionCall::flatten);
-            case Reply.Members(List<Reply> items) -> flatten(new Reply.Array(items));
-            case Reply.Tuples tuples -> flatten(new Reply.Array(Reply.flattened(tuples.items())));
+            case Reply.SetReply(List<Reply> items) -> flatten(new Reply.Array(items));
+            case Reply.PairArray tuples -> flatten(new Reply.Array(Reply.flattened(tuples.items())));
             default -> Stream.empty();
         };
     }

@@ -155,7 +155,7 @@ final class CollectionCalls {
         for (int i = 0; i < replies.size(); i++) {
             CollectionCall call = request.calls().get(i);
             List<String> reply = call.normalize(replies.get(i));
-            if (replies.get(i) instanceof Reply.Failure(String text)
+            if (replies.get(i) instanceof Reply.ErrorReply(String text)
                     && text.startsWith(Problem.DISK_FULL.redisError())) {
                 requireFaults(request, text);
                 rejected.put(call, log);

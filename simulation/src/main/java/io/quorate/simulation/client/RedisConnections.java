@@ -189,7 +189,7 @@ final class RedisConnections {
         RedisReplies check = new RedisReplies(partition, committed, request.committedAtStart());
         for (int i = 0; i < replies.size(); i++) {
             RedisCall call = request.calls().get(i);
-            if (replies.get(i) instanceof Reply.Failure(String text)
+            if (replies.get(i) instanceof Reply.ErrorReply(String text)
                     && text.startsWith(Problem.DISK_FULL.redisError())) {
                 requireFaults(request, text);
                 withoutEffect.put(call, partition);

@@ -48,12 +48,14 @@ public record Click(int at, Kind kind, List<String> targets) {
         OLD_DISK(Target.WORKER, "%s restarts from the backup of its disk."),
         FULL_DISK(Target.WORKER, "The disk of %s is nearly full."),
         SLOW_DISK(Target.WORKER, "The disk of %s takes up to a second for each write."),
+        /** Repairs the disk. These names are part of saved links, so they cannot change. */
         MEND_DISK(Target.WORKER, "The disk of %s is fast and has free space again."),
         ISOLATE(Target.PROCESS, "All links between %s and the cluster are cut."),
         RECONNECT(Target.PROCESS, "All links of %s work again."),
         CUT(Target.LINK, "The link between %s and %s is cut."),
         CUT_ONE_WAY(Target.LINK, "Messages from %s to %s are dropped."),
         SLOW(Target.LINK, "Messages between %s and %s take a second."),
+        /** Heals the link. */
         MEND(Target.LINK, "The link between %s and %s works again.");
 
         final Target target;

@@ -27,6 +27,7 @@ public enum Invariant {
     TTL_RUNS_IN_TRUE_TIME("a TTL counts down in true time, regardless of wall clock steps"),
     LINEARIZABLE("the history of each key is linearizable"),
     ANSWERED_IN_TIME("every call gets a response soon after its deadline, unless its worker is lost"),
+    /** Liveness in a fault-free run. The command line prints these names, so they cannot change. */
     CALM_SUCCEEDS("without faults, every operation succeeds"),
     REPLICAS_BECOME_EQUAL("without faults, all replicas converge"),
     SETTINGS_REACH_ALL("without faults, a settings change reaches every partition"),

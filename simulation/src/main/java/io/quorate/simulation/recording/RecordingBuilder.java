@@ -1,11 +1,11 @@
 package io.quorate.simulation.recording;
 
 import io.quorate.simulation.machine.Timeline;
-import io.quorate.simulation.recording.Recording.Response;
 import io.quorate.simulation.recording.Recording.ClientCall;
 import io.quorate.simulation.recording.Recording.Flight;
 import io.quorate.simulation.recording.Recording.Frame;
 import io.quorate.simulation.recording.Recording.Remark;
+import io.quorate.simulation.recording.Recording.Response;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -62,7 +62,10 @@ public final class HashCommands {
                                 field(arguments, keyspace).orElse(Bytes.EMPTY).length())),
                 HASH.reads("HLEN", 2, "Counts the fields of a hash.", Elements.length(CollectionType.HASH)),
                 HASH.reads(
-                        "HGETALL", 2, "Returns all fields and values.", getAll(items -> new Reply.Pairs(pairs(items)))),
+                        "HGETALL",
+                        2,
+                        "Returns all fields and values.",
+                        getAll(items -> new Reply.MapReply(pairs(items)))),
                 HASH.reads(
                         "HKEYS",
                         2,

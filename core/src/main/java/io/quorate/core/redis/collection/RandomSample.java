@@ -43,7 +43,7 @@ record RandomSample(long count, boolean withValues) {
                 return Elements.bulkOrNull(items.stream().findFirst().map(Item::key));
             }
             return picks.withValues()
-                    ? new Reply.Tuples(items.stream()
+                    ? new Reply.PairArray(items.stream()
                             .map(item -> Map.<Reply, Reply>entry(new Reply.Bulk(item.key()), value.apply(item.value())))
                             .toList())
                     : new Reply.Array(Elements.bulks(items, Item::key));

@@ -71,7 +71,7 @@ public final class Scores {
     }
 
     static Reply reply(double score) {
-        return new Reply.Real(format(score));
+        return new Reply.DoubleReply(format(score));
     }
 
     /** Returns the shortest digits that parse to the same score. */

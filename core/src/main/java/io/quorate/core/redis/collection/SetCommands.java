@@ -136,7 +136,7 @@ public final class SetCommands {
             keyspace.save(arguments.at(1), set, "spop");
         }
         return hasCount
-                ? new Reply.Members(members(popped))
+                ? new Reply.SetReply(members(popped))
                 : Elements.bulkOrNull(popped.stream().findFirst().map(Item::key));
     }
 
@@ -159,7 +159,7 @@ public final class SetCommands {
     }
 
     private static LeaderCommand combine(Function<List<Dictionary>, List<Item>> operation) {
-        return (arguments, keyspace) -> new Reply.Members(members(operation.apply(open(arguments.from(1), keyspace))));
+        return (arguments, keyspace) -> new Reply.SetReply(members(operation.apply(open(arguments.from(1), keyspace))));
     }
 
     private static CommandSpec<LeaderCommand> store(

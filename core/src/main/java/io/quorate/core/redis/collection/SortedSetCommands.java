@@ -145,7 +145,7 @@ public final class SortedSetCommands {
             List<Entry> popped =
                     pop(keyspace, arguments.at(1), isLowest, hasCount ? Elements.count(arguments.at(2)) : 1);
             return hasCount
-                    ? new Reply.Tuples(Entry.pairs(popped))
+                    ? new Reply.PairArray(Entry.pairs(popped))
                     : new Reply.Array(Reply.flattened(Entry.pairs(popped)));
         };
     }

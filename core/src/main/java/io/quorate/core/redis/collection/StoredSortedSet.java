@@ -61,7 +61,7 @@ public record StoredSortedSet(StoredCollection stored) {
 
     static Reply reply(List<Entry> entries, boolean withScores) {
         return withScores
-                ? new Reply.Tuples(Entry.pairs(entries))
+                ? new Reply.PairArray(Entry.pairs(entries))
                 : new Reply.Array(entries.stream()
                         .<Reply>map(entry -> new Reply.Bulk(entry.member()))
                         .toList());

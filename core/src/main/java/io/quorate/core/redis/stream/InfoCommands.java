@@ -45,7 +45,7 @@ final class InfoCommands {
         }
 
         Reply reply() {
-            return new Reply.Pairs(pairs);
+            return new Reply.MapReply(pairs);
         }
     }
 

@@ -39,7 +39,7 @@ final class ReadCommands {
                 source -> read(request, source)
                         .ifPresent(entries -> replies.add(Map.entry(new Reply.Bulk(source.key()), entries))));
         opened.values().forEach(source -> source.stream().save());
-        return replies.isEmpty() ? new Reply.NullArray() : new Reply.Groups(replies);
+        return replies.isEmpty() ? new Reply.NullArray() : new Reply.NestedMap(replies);
     }
 
     private static Source open(ReadRequest request, Keyspace keyspace, Bytes key) throws CommandException {

@@ -77,17 +77,17 @@ public final class CommandFixture {
     private static String text(Reply reply) {
         return switch (reply) {
             case Reply.Simple(String text) -> text;
-            case Reply.Failure(String text) -> text;
+            case Reply.ErrorReply(String text) -> text;
             case Reply.Int(long number) -> Long.toString(number);
             case Reply.Bulk(Bytes bytes) -> bytes.toString();
-            case Reply.Real(String text) -> text;
+            case Reply.DoubleReply(String text) -> text;
             case Reply.Null _, Reply.NullArray _ -> "nil";
             case Reply.Array(List<Reply> items) ->
                 items.stream().map(CommandFixture::text).collect(Collectors.joining(" "));
-            case Reply.Members(var items) -> text(new Reply.Array(items));
-            case Reply.Pairs(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
-            case Reply.Tuples(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
-            case Reply.Groups(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
+            case Reply.SetReply(var items) -> text(new Reply.Array(items));
+            case Reply.MapReply(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
+            case Reply.PairArray(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
+            case Reply.NestedMap(var pairs) -> text(new Reply.Array(Reply.flattened(pairs)));
             default -> reply.toString();
         };
     }

@@ -61,7 +61,7 @@ final class CollectionExecutor {
         service.as(exchange.caller()).run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
             switch (outcome) {
                 case RunOutcome.Done done
-                when done.replies().getFirst() instanceof Reply.Failure(String text) ->
+                when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
                     throw problem(key, writes, text);
                 case RunOutcome.Done done -> respond.accept(done.replies());
                 case RunOutcome.NotServed(Problem problem, String detail) -> throw ProblemException.of(problem, detail);

@@ -19,14 +19,14 @@ import java.util.function.Supplier;
 
 /** AUTH and ACL WHOAMI. */
 final class AuthCommands {
-    private static final Reply.Failure WRONG =
+    private static final Reply.ErrorReply WRONG =
             Errors.failure("WRONGPASS invalid username-password pair or user is disabled.");
-    private static final Reply.Failure NO_PASSWORD = Errors.failure(
+    private static final Reply.ErrorReply NO_PASSWORD = Errors.failure(
             "ERR AUTH <password> called without any password configured for the default user. Are you sure"
                     + " your configuration is correct?");
-    private static final Reply.Failure BUSY = Errors.failure("TRYAGAIN too many clients sign in at the same time");
+    private static final Reply.ErrorReply BUSY = Errors.failure("TRYAGAIN too many clients sign in at the same time");
 
-    private static final Reply.Failure NOT_READY = Errors.of(Denial.NO_RULES);
+    private static final Reply.ErrorReply NOT_READY = Errors.of(Denial.NO_RULES);
 
     private static final Bytes DEFAULT_USER = Bytes.utf8("default");
 

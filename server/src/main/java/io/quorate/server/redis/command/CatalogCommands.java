@@ -110,10 +110,10 @@ final class CatalogCommands {
     }
 
     private static Reply docs(Collection<CommandSpec<Preparation>> specs) {
-        return new Reply.Pairs(specs.stream()
+        return new Reply.MapReply(specs.stream()
                 .map(spec -> ConnectionCommands.pair(
                         lower(spec),
-                        new Reply.Pairs(List.of(
+                        new Reply.MapReply(List.of(
                                 ConnectionCommands.pair("summary", Reply.bulk(spec.summary())),
                                 ConnectionCommands.pair(
                                         "group",

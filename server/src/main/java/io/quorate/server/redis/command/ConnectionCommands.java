@@ -108,7 +108,7 @@ final class ConnectionCommands {
     }
 
     private static Reply about(ClientState client) {
-        return new Reply.Pairs(List.of(
+        return new Reply.MapReply(List.of(
                 pair("server", Reply.bulk("redis")),
                 pair("version", Reply.bulk(ServerCommands.REDIS_VERSION)),
                 pair("proto", new Reply.Int(client.protocol())),

@@ -54,7 +54,7 @@ public final class FlushCommand {
     private final BitSet started = new BitSet();
     private long lastCandidate;
     private int inFlight;
-    private Optional<Reply.Failure> failure = Optional.empty();
+    private Optional<Reply.ErrorReply> failure = Optional.empty();
     private boolean ended;
 
     private FlushCommand(
@@ -151,7 +151,7 @@ public final class FlushCommand {
         cluster.run(caller, request, outcome -> {
             inFlight--;
             switch (outcome) {
-                case RunOutcome.Done done when done.replies().getFirst() instanceof Reply.Failure why -> failed(why);
+                case RunOutcome.Done done when done.replies().getFirst() instanceof Reply.ErrorReply why -> failed(why);
                 case RunOutcome.Done done -> ackTracker.applied(request.partition(), applied(done.acks()));
                 case RunOutcome.NotServed(Problem problem, String detail) -> failed(Errors.ofRead(problem, detail));
                 case RunOutcome.Unknown _ -> failed(Errors.of(new Outcome.Unknown("")));
@@ -172,7 +172,7 @@ public final class FlushCommand {
                 Optional.empty());
     }
 
-    private void failed(Reply.Failure why) {
+    private void failed(Reply.ErrorReply why) {
         failure = failure.or(() -> Optional.of(why));
     }
 }

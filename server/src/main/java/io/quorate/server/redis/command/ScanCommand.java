@@ -28,7 +28,7 @@ final class ScanCommand {
     /** Limits the partitions per call, so that a scan of empty partitions returns promptly. */
     private static final int MAX_PARTITIONS = 64;
 
-    private static final Reply.Failure CURSOR_EXPIRED =
+    private static final Reply.ErrorReply CURSOR_EXPIRED =
             Errors.failure("ERR this SCAN cursor is not kept any more (a worker keeps "
                     + ScanPositions.SLOTS + " of them, for " + ScanPositions.TTL_MINUTES
                     + " minutes, and none over a restart):"

@@ -96,7 +96,7 @@ final class ServerCommands {
     }
 
     private static Reply pairs(Map<String, String> values) {
-        return new Reply.Pairs(values.entrySet().stream()
+        return new Reply.MapReply(values.entrySet().stream()
                 .map(each -> ConnectionCommands.pair(each.getKey(), Reply.bulk(each.getValue())))
                 .toList());
     }

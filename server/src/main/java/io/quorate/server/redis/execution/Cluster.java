@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One connection's view of the cluster. It adds the caller and the request timeout to every request. */
 public final class Cluster {
-    private static final Reply.Failure NOT_READY =
+    private static final Reply.ErrorReply NOT_READY =
             Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet" + Responder.SEE_STATUS);
 
     public interface Timer {

@@ -85,7 +85,7 @@ final class CompareAndSet {
     private void read() {
         new KeyReads(cluster, List.copyOf(needed), result -> {
                     switch (result) {
-                        case KeyReads.Result.Failed(Reply.Failure why) -> callback.accept(why);
+                        case KeyReads.Result.Failed(Reply.ErrorReply why) -> callback.accept(why);
                         case KeyReads.Result.Records(var records, boolean isSnapshot) -> evaluate(records, isSnapshot);
                     }
                 })

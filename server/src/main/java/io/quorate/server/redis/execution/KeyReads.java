@@ -24,7 +24,7 @@ final class KeyReads {
         record Records(Map<Bytes, Optional<Record>> records, boolean isSnapshot) implements Result {}
 
         /** A key could not be read. */
-        record Failed(Reply.Failure why) implements Result {}
+        record Failed(Reply.ErrorReply why) implements Result {}
     }
 
     private final Cluster cluster;
@@ -39,7 +39,7 @@ final class KeyReads {
     private long bytes;
     private int started;
     private int inFlight;
-    private Optional<Reply.Failure> failure = Optional.empty();
+    private Optional<Reply.ErrorReply> failure = Optional.empty();
     private boolean ended;
 
     /** @param keys must be distinct */

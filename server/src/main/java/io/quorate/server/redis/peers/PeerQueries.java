@@ -154,7 +154,7 @@ public final class PeerQueries {
             callback.accept(
                     missing.isEmpty()
                             ? replies.values().stream()
-                                    .filter(Reply.Failure.class::isInstance)
+                                    .filter(Reply.ErrorReply.class::isInstance)
                                     .findFirst()
                                     .orElseGet(() -> combine.apply(replies.values()))
                             : Errors.failure("TRYAGAIN worker "

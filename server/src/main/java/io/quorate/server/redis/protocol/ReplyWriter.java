@@ -22,7 +22,7 @@ public final class ReplyWriter {
     public static void write(Reply reply, int version, ByteBuf out) {
         switch (reply) {
             case Reply.Simple(String text) -> line(out, '+', text);
-            case Reply.Failure(String text) -> line(out, '-', text);
+            case Reply.ErrorReply(String text) -> line(out, '-', text);
             case Reply.Int(long number) -> number(out, ':', number);
             case Reply.Bulk(var bytes) -> {
                 number(out, '$', bytes.length());
@@ -34,16 +34,16 @@ public final class ReplyWriter {
             case Reply.NullArray _ -> line(out, version == RESP3 ? '_' : '*', version == RESP3 ? "" : "-1");
             case Reply.Bool(boolean value) ->
                 line(out, version == RESP3 ? '#' : ':', version == RESP3 ? (value ? "t" : "f") : (value ? "1" : "0"));
-            case Reply.Real(String text) -> numeral(',', text, version, out);
+            case Reply.DoubleReply(String text) -> numeral(',', text, version, out);
             case Reply.BigNumber(String digits) -> numeral('(', digits, version, out);
             case Reply.Array(var items) -> items('*', items, version, out);
-            case Reply.Members(var items) -> items('~', items, version, out);
+            case Reply.SetReply(var items) -> items('~', items, version, out);
             case Reply.Push(var items) -> items('>', items, version, out);
-            case Reply.Pairs(var pairs) -> pairs(pairs, version, out);
-            case Reply.Tuples(var pairs) when version == RESP3 -> items('*', Reply.nested(pairs), version, out);
-            case Reply.Tuples(var pairs) -> pairs(pairs, version, out);
-            case Reply.Groups(var pairs) when version == RESP3 -> pairs(pairs, version, out);
-            case Reply.Groups(var pairs) -> items('*', Reply.nested(pairs), version, out);
+            case Reply.MapReply(var pairs) -> pairs(pairs, version, out);
+            case Reply.PairArray(var pairs) when version == RESP3 -> items('*', Reply.nested(pairs), version, out);
+            case Reply.PairArray(var pairs) -> pairs(pairs, version, out);
+            case Reply.NestedMap(var pairs) when version == RESP3 -> pairs(pairs, version, out);
+            case Reply.NestedMap(var pairs) -> items('*', Reply.nested(pairs), version, out);
         }
     }
 

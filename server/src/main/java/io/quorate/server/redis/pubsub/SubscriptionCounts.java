@@ -186,7 +186,7 @@ public final class SubscriptionCounts {
     /** Finds the names of the cluster's topics of the filter's kind that match its name, and replies with their summary. */
     public void topics(Topic filter, Function<SortedSet<Bytes>, Reply> summary, Consumer<Reply> callback) {
         Reply own = matching(filter);
-        if (own instanceof Reply.Failure) {
+        if (own instanceof Reply.ErrorReply) {
             callback.accept(own);
             return;
         }

@@ -16,7 +16,7 @@ class ReplyWriterTest {
     void mostTypesAreIdenticalInBothVersions() {
         for (int version : new int[] {ReplyWriter.RESP2, ReplyWriter.RESP3}) {
             assertThat(written(Reply.OK, version)).isEqualTo("+OK\r\n");
-            assertThat(written(new Reply.Failure("ERR no"), version)).isEqualTo("-ERR no\r\n");
+            assertThat(written(new Reply.ErrorReply("ERR no"), version)).isEqualTo("-ERR no\r\n");
             assertThat(written(new Reply.Int(-7), version)).isEqualTo(":-7\r\n");
             assertThat(written(Reply.bulk("ä"), version)).isEqualTo("$2\r\nä\r\n");
             assertThat(written(Reply.bulk(""), version)).isEqualTo("$0\r\n\r\n");
@@ -27,7 +27,7 @@ class ReplyWriterTest {
 
     @Test
     void resp3HasNullMapAndVerbatimTypes() {
-        Reply pairs = new Reply.Pairs(List.of(Map.entry(Reply.bulk("a"), Reply.ONE)));
+        Reply pairs = new Reply.MapReply(List.of(Map.entry(Reply.bulk("a"), Reply.ONE)));
         assertThat(written(Reply.NULL, ReplyWriter.RESP2)).isEqualTo("$-1\r\n");
         assertThat(written(Reply.NULL, ReplyWriter.RESP3)).isEqualTo("_\r\n");
         assertThat(written(new Reply.NullArray(), ReplyWriter.RESP2)).isEqualTo("*-1\r\n");
@@ -40,7 +40,7 @@ class ReplyWriterTest {
 
     @Test
     void lineBreaksInTextCannotEndALine() {
-        assertThat(written(new Reply.Failure("ERR a\r\n+OK"), ReplyWriter.RESP2))
+        assertThat(written(new Reply.ErrorReply("ERR a\r\n+OK"), ReplyWriter.RESP2))
                 .isEqualTo("-ERR a  +OK\r\n");
     }
 
