@@ -76,7 +76,7 @@ public final class ElementJson {
      *
      * @param array made of {@link List}, {@link Map}, {@link String} and {@link Number}
      */
-    public static Optional<List<Element>> read(@Nullable Object array) {
+    public static Optional<List<Element>> read(Object array) {
         try {
             return Optional.of(elements(array));
         } catch (IllegalArgumentException malformed) {

@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
+import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Outcome;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.transfer.TransferCommands;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -125,6 +130,44 @@ class CollectionRunsTest extends RedisScenario {
         run("settle");
 
         assertThat(replies()).isEqualTo("nil");
+    }
+
+    @Test
+    void anOverwriteThatReadsTooMuchIsNotAcknowledged() {
+        call(0, "RPUSH q " + ELEMENTS);
+        List<String> keys = IntStream.range(0, 17).mapToObj(key -> "k" + key).toList();
+        keys.forEach(key -> call(0, "SETRANGE " + key + " 1048575 x"));
+
+        assertThat(call(0, "MSET " + String.join(" 1 ", keys) + " 1", "STRLEN k0"))
+                .endsWith("nothing was changed 1048576");
+    }
+
+    @Test
+    void aReplyThatWouldNotFitIntoAFrameIsRefused() {
+        call(0, "SETRANGE k 1048575 x");
+
+        assertThat(call(0, String.join(";", Collections.nCopies(19, "GET k"))).length())
+                .isLessThan(100);
+    }
+
+    @Test
+    void aLeaderWhoseStoreIsNotMeantForCollectionsCreatesNone() {
+        call(0, "RPUSH replicated a");
+        cluster.worker("w1")
+                .act(core -> core.attach(new RedisEnvironment() {
+                    @Override
+                    public boolean acceptsCollections() {
+                        return false;
+                    }
+                }));
+        List<Element> elements = List.of(new Element(Element.Kind.VALUE, List.of(KEY)));
+
+        send(0, List.of(TransferCommands.write(KEY, Bytes.EMPTY, KEY, Optional.empty(), Lifetime.FOREVER, elements)));
+        run("settle");
+
+        assertThat(replies()).contains("a list requires STORAGE=rocksdb");
+        assertThat(call(0, "SET s 1;SADD q a")).contains("a set requires STORAGE=rocksdb");
+        assertThat(call(0, "EXISTS s q", "RPUSH replicated b")).isEqualTo("0 2");
     }
 
     private Revision watch() {

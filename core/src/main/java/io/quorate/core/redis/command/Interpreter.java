@@ -67,7 +67,8 @@ public final class Interpreter {
         Reply reply = unit.isTransaction()
                 ? transaction(unit)
                 : unit.equals(FLUSH) ? flush() : direct(unit.commands().getFirst());
-        if (Reply.size(reply) > Budget.MAX_READ_BYTES + 2L * Budget.MAX_ELEMENTS * Reply.HEADER_BYTES) {
+        // With the earlier replies to its request, it must fit into one frame.
+        if (Reply.size(reply) > Budget.MAX_READ_BYTES + (long) Budget.MAX_ELEMENTS * Reply.HEADER_BYTES) {
             keyspace.budget().exceed("the reply has more than " + Budget.MAX_READ_BYTES + " bytes");
         }
         return keyspace.budget().isExceeded() ? keyspace.budget().failure() : reply;

@@ -145,6 +145,9 @@ public final class TransferCommands {
         keyspace.delete(target);
         Bytes owner = staged.isPresent() ? source : target;
         keyspace.save(owner, collection);
+        if (keyspace.budget().isExceeded()) {
+            return keyspace.budget().failure();
+        }
         Value value = keyspace.valueFor(owner, target, true);
         keyspace.delete(owner);
         keyspace.put(

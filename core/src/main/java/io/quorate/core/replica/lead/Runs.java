@@ -289,7 +289,7 @@ final class Runs {
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
         if (isExceeded && (run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1) || !run.view.hasMisses())) {
             context.redis.budgetExceeded();
-            log.add(reply);
+            log.add(keyspace.budget().failure());
         } else if (run.view.hasMisses()) {
             run.exceededRounds += isExceeded ? 1 : 0;
         } else if (hasMissedPage) {
