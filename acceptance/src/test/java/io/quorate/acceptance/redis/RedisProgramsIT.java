@@ -279,11 +279,12 @@ class RedisProgramsIT {
             } finally {
                 continues.set(false);
                 try (Jedis producer = jedis(gateways.getFirst())) {
-                    producer.rpush("waiting", "first", "second");
+                    producer.rpush("waiting", gateways.toArray(String[]::new));
                 }
             }
-            assertThat(pops.getFirst().get()).containsExactly("waiting", "first");
-            assertThat(pops.getLast().get()).containsExactly("waiting", "second");
+            for (int index = 0; index < pops.size(); index++) {
+                assertThat(pops.get(index).get()).as("oldest first").containsExactly("waiting", gateways.get(index));
+            }
 
             List<Long> byScripts = LongStream.rangeClosed(1, counts.get().getFirst() / 2)
                     .mapToObj(script -> 2 * script)
