@@ -33,9 +33,10 @@ class SpecificationTest {
     /** The losses of {@code Healing.tla}, in the order of the README's columns. */
     private static final List<String> LOSSES = List.of("a", "b", "c", "a, b", "a, c", "b, c");
 
-    /** The models with more than 20,000 states, except for that of the default write quorum. */
+    /** The models with more than 20,000 states. */
     private static final Set<String> LARGE = Set.of(
             "W1",
+            "W2",
             "W3",
             "Moves",
             "Losses",

@@ -28,6 +28,7 @@ final class MemoryLimiter {
         long uncommittedBytes = 0;
         long idempotencyRecords = 0;
         boolean awaitsClearing = false;
+        boolean awaitsDrop = false;
         for (ReplicaRoles roles : replicas.all()) {
             Replica replica = roles.replica();
             led += roles.leads() ? 1 : 0;
@@ -37,6 +38,7 @@ final class MemoryLimiter {
             uncommittedBytes += roles.leads() ? replica.uncommittedBytes() : 0;
             idempotencyRecords += replica.table().idempotencyRecords();
             awaitsClearing |= replica.table().awaitsClearing();
+            awaitsDrop |= replica.table().awaitsDrop();
         }
         return new ReplicaTotals(
                 replicas.all().size(),
@@ -46,7 +48,8 @@ final class MemoryLimiter {
                 logBytes,
                 uncommittedBytes,
                 idempotencyRecords,
-                awaitsClearing);
+                awaitsClearing,
+                awaitsDrop);
     }
 
     /** Frees memory if the tables or logs exceed their limits; returns the totals afterwards. */

@@ -10,6 +10,7 @@ package io.quorate.core.worker;
  * @param uncommittedBytes uncommitted entries of this worker's leaders
  * @param idempotencyRecords idempotency keys and sessions
  * @param awaitsClearing whether a cleared partition has not been flushed; a checkpoint frees its space
+ * @param awaitsDrop the same for the pages of a removed collection
  */
 public record ReplicaTotals(
         int replicas,
@@ -19,6 +20,7 @@ public record ReplicaTotals(
         long logBytes,
         long uncommittedBytes,
         long idempotencyRecords,
-        boolean awaitsClearing) {
-    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, false);
+        boolean awaitsClearing,
+        boolean awaitsDrop) {
+    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, false, false);
 }

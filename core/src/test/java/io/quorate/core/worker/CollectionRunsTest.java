@@ -15,6 +15,7 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.transfer.TransferCommands;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,22 @@ class CollectionRunsTest extends RedisScenario {
         assertThat(call(1, "LRANGE moved 0 -1")).isEqualTo("[" + ELEMENTS + "]");
         call(1, "FLUSHDB");
         assertThat(storedPages()).isEmpty();
+    }
+
+    @Test
+    void aDroppedCollectionAsksForACheckpoint() {
+        List<Boolean> awaits = new ArrayList<>();
+        Runnable look = () -> cluster.worker("w1")
+                .act(core -> awaits.add(core.limitMemory(Long.MAX_VALUE).awaitsDrop()));
+
+        call(0, "RPUSH q " + ELEMENTS, "LPOP q 100");
+        look.run();
+        call(0, "DEL q");
+        look.run();
+        run("checkpoint w1");
+        look.run();
+
+        assertThat(awaits).containsExactly(false, true, false);
     }
 
     @Test

@@ -206,6 +206,11 @@ public final class KeyTable {
         idempotencyRecords = state.idempotencyRecords();
     }
 
+    /** Whether the pages of a collection were dropped since the last {@link #freeze}. */
+    public boolean awaitsDrop() {
+        return active.dropsCollection();
+    }
+
     /** Whether a clear has not been flushed yet. */
     public boolean awaitsClearing() {
         return !active.cleared().isEmpty()

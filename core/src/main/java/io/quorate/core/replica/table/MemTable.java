@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
@@ -28,6 +29,7 @@ final class MemTable {
     private ArenaHashTable pages;
     private KeyRanges cleared = KeyRanges.NONE;
     private long bytes;
+    private boolean dropsCollection;
 
     /** @param seed see {@link Bytes#hash(long)} */
     MemTable(long seed) {
@@ -71,6 +73,7 @@ final class MemTable {
 
     void remove(Space space, Bytes key, long sizeBytes) {
         of(space).put(key, NO_RECORD);
+        dropsCollection |= PageKeys.isId(space, key);
         bytes += sizeBytes;
     }
 
@@ -116,6 +119,10 @@ final class MemTable {
             }
         });
         return copy;
+    }
+
+    boolean dropsCollection() {
+        return dropsCollection;
     }
 
     int size(Space space) {

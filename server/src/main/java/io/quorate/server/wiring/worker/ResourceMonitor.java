@@ -24,6 +24,9 @@ final class ResourceMonitor {
     private static final long MEMORY_SHARE_BETWEEN_CHECKS = 16;
     private static final int MAX_CHECKS_PER_COUNT = 10;
 
+    /** Queues remove collections all the time, so that causes a checkpoint only if there was none for this long. */
+    private static final long DROP_FLUSH_NANOS = 10_000_000_000L;
+
     private final Vertx vertx;
     private final WorkerLoop loop;
     private final WorkerDisk disk;
@@ -36,6 +39,7 @@ final class ResourceMonitor {
     private int checksSinceCount;
     private long writtenBytes;
     private long freeBytes;
+    private long checkpointNanos = System.nanoTime();
     private volatile WorkerStats stats = WorkerStats.NONE;
 
     ResourceMonitor(Vertx vertx, WorkerLoop loop, WorkerDisk disk, WorkerOptions options, WorkerHealth health) {
@@ -132,6 +136,7 @@ final class ResourceMonitor {
     private void checkSizes() {
         if (shouldFlush(totals.unflushedBytes())
                 || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES) / 2) {
+            checkpointNanos = System.nanoTime();
             loop.input(core -> core.checkpoint(loop.now()));
         }
     }
@@ -139,7 +144,9 @@ final class ResourceMonitor {
     /** Deletions free space only in the store, so any unflushed data is flushed while disk space is low. */
     private boolean shouldFlush(long newBytes) {
         long threshold = health.diskLow() ? 0 : options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH;
-        return newBytes > threshold || totals.awaitsClearing();
+        return newBytes > threshold
+                || totals.awaitsClearing()
+                || (totals.awaitsDrop() && System.nanoTime() - checkpointNanos > DROP_FLUSH_NANOS);
     }
 
     /** The statistics from the last check. Thread-safe. */
