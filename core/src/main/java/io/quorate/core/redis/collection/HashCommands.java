@@ -33,12 +33,7 @@ public final class HashCommands {
                     set(arguments, keyspace);
                     return Reply.OK;
                 }),
-                HASH.writes(
-                        "HSETNX",
-                        4,
-                        "Sets a field that does not exist.",
-                        (arguments, keyspace) ->
-                                field(arguments, keyspace).isPresent() ? Reply.ZERO : set(arguments, keyspace)),
+                HASH.writes("HSETNX", 4, "Sets a field that does not exist.", HashCommands::setIfAbsent),
                 HASH.writes("HDEL", -3, "Deletes fields of a hash.", Elements.remove(CollectionType.HASH, "hdel")),
                 HASH.writes("HINCRBY", 4, "Increments a field by an integer.", HashCommands::add),
                 HASH.writes("HINCRBYFLOAT", 4, "Increments a field by a decimal amount.", HashCommands::addDecimal),
@@ -86,6 +81,10 @@ public final class HashCommands {
                         -3,
                         "Iterates over a hash with a cursor.",
                         DictionaryScan.command(CollectionType.HASH, items -> Reply.flattened(pairs(items)))));
+    }
+
+    private static Reply setIfAbsent(Arguments arguments, Keyspace keyspace) throws CommandException {
+        return field(arguments, keyspace).isPresent() ? Reply.ZERO : set(arguments, keyspace);
     }
 
     private static StoredCollection open(Arguments arguments, Keyspace keyspace) throws CommandException {
