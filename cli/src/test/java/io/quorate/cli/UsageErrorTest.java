@@ -73,7 +73,8 @@ class UsageErrorTest {
 
     @Test
     void aPortInUseIsReported() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        // The controller's ports must be free too, which is not certain in the ephemeral range.
+        try (ServerSocket taken = new ServerSocket(6_711, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort() - 1;
 
             assertThat(run("up --workers 3 --port " + port + " --data " + directory))

@@ -4,8 +4,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -26,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,12 +54,10 @@ public final class TestCluster implements AutoCloseable {
      */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The ports reserved by all clusters in this JVM, each mapped to its cluster's directory. */
-    private static final Map<Integer, Path> RESERVED_PORTS = new ConcurrentHashMap<>();
-
     private record Ports(int http, int peer, int redis) {}
 
     private final Path directory = Files.createTempDirectory(Installation.directory(), "cluster-");
+    private final ReservedPorts reserved = new ReservedPorts();
     private final Map<String, Ports> ports = new LinkedHashMap<>();
     private final Map<String, Host> running = new TreeMap<>();
 
@@ -77,7 +72,7 @@ public final class TestCluster implements AutoCloseable {
 
     private TestCluster(int workers, List<String> given) throws IOException {
         for (int number = 0; number <= workers; number++) {
-            ports.put(number == 0 ? CONTROLLER : "w" + number, new Ports(freePort(), freePort(), freePort()));
+            ports.put(number == 0 ? CONTROLLER : "w" + number, new Ports(reserved.next(), reserved.next(), reserved.next()));
         }
         settings.addAll(List.of(
                 "WORKERS=" + workers,
@@ -123,14 +118,6 @@ public final class TestCluster implements AutoCloseable {
         } catch (RuntimeException e) {
             close();
             throw e;
-        }
-    }
-
-    private int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return RESERVED_PORTS.putIfAbsent(socket.getLocalPort(), directory) == null
-                    ? socket.getLocalPort()
-                    : freePort();
         }
     }
 
@@ -202,8 +189,8 @@ public final class TestCluster implements AutoCloseable {
                             "worker",
                             "CONTROLLER=" + unusedAddress,
                             "DATA_DIR=" + directory.resolve(UUID.randomUUID().toString()),
-                            "PORT=" + freePort(),
-                            "PEER_PORT=" + freePort(),
+                            "PORT=" + reserved.next(),
+                            "PEER_PORT=" + reserved.next(),
                             "REDIS_PORT=off")
                     .send("end");
         } catch (IOException e) {
@@ -335,7 +322,7 @@ public final class TestCluster implements AutoCloseable {
         replacements.clear();
         running.clear();
         paused.clear();
-        RESERVED_PORTS.values().removeIf(directory::equals);
+        reserved.release();
         Installation.delete(directory);
     }
 }

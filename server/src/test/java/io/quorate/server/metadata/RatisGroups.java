@@ -2,12 +2,11 @@ package io.quorate.server.metadata;
 
 import io.quorate.core.controller.MetadataLog;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Settings for groups of controllers on free ports of the loopback address. */
 final class RatisGroups {
@@ -15,6 +14,11 @@ final class RatisGroups {
 
     /** On a machine that is busy with other tests, a healthy leader may stall for a second. */
     private static final int SLOW_ELECTION_TIMEOUT_MILLIS = 1_500;
+
+    private static final int LAST_PORT = 9_999;
+
+    /** Below the ephemeral range, so that the system gives no port to another socket while its controller is stopped. */
+    private static int nextPort = 9_300;
 
     private RatisGroups() {}
 
@@ -51,22 +55,21 @@ final class RatisGroups {
                 false);
     }
 
-    /** Controllers {@code c1}, {@code c2}, … on ports that were free a moment ago. */
+    /** Controllers {@code c1}, {@code c2}, … on free ports that no earlier call has returned. */
     static List<ControllerPeer> peers(int controllers) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        List<ControllerPeer> peers = new ArrayList<>();
-        try {
-            for (int i = 1; i <= controllers; i++) {
-                ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                sockets.add(socket);
-                peers.add(new ControllerPeer("c" + i, LOOPBACK, socket.getLocalPort()));
+        return IntStream.rangeClosed(1, controllers)
+                .mapToObj(number -> new ControllerPeer("c" + number, LOOPBACK, freePort()))
+                .toList();
+    }
+
+    private static synchronized int freePort() {
+        while (nextPort <= LAST_PORT) {
+            try (ServerSocket socket = new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (IOException taken) {
+                // Try the next port.
             }
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
         }
-        return peers;
+        throw new IllegalStateException("no free port up to " + LAST_PORT);
     }
 }
