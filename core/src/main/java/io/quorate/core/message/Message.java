@@ -33,9 +33,16 @@ public sealed interface Message {
     record IdleHeartbeat(long sequence, long wallMillis, long mapVersion, long quietMillis) implements Message {}
 
     /**
+     * Worker → controller, from feature level 4: a short heartbeat from a worker in which only the log has advanced.
+     *
+     * @param durableSequence the sequence number of its watermark
+     */
+    record BusyHeartbeat(IdleHeartbeat heartbeat, long durableSequence) implements Message {}
+
+    /**
      * Controller → worker: acknowledges a heartbeat.
      *
-     * @param idleAllowed whether the next heartbeat may be an {@link IdleHeartbeat}; otherwise a full report is due
+     * @param idleAllowed whether the next heartbeat may be a short one; otherwise a full report is due
      */
     record HeartbeatAck(long sequence, boolean idleAllowed) implements Message {}
 

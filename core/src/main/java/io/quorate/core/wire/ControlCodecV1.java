@@ -27,6 +27,7 @@ import io.quorate.core.message.DirectiveReply.NotHeld;
 import io.quorate.core.message.DirectiveReply.TermTooOld;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Message.Backup;
+import io.quorate.core.message.Message.BusyHeartbeat;
 import io.quorate.core.message.Message.Controllers;
 import io.quorate.core.message.Message.DirectiveReplies;
 import io.quorate.core.message.Message.Directives;
@@ -98,6 +99,12 @@ final class ControlCodecV1 {
                     NotHeld.class,
                     f -> new NotHeld(f.field(PARTITION, NotHeld::partition), f.field(MEMBER, NotHeld::from))));
 
+    private static final Codec<IdleHeartbeat> IDLE_HEARTBEAT = Codec.record(f -> new IdleHeartbeat(
+            f.field(LONG, IdleHeartbeat::sequence),
+            f.field(FIXED64, IdleHeartbeat::wallMillis),
+            f.field(LONG, IdleHeartbeat::mapVersion),
+            f.field(LONG, IdleHeartbeat::quietMillis)));
+
     static final Codec.Union<Message> MESSAGE = union(
             "message kind",
             variant(
@@ -110,14 +117,7 @@ final class ControlCodecV1 {
                     f -> new DirectiveReplies(f.field(list(WireLimits.MAX_BATCH, REPLY), DirectiveReplies::replies))),
             variant(3, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITHOUT_REGIONS, MapChanged::map)))
                     .when(changed -> changed.map().regions().isEmpty()),
-            variant(
-                    8,
-                    IdleHeartbeat.class,
-                    f -> new IdleHeartbeat(
-                            f.field(LONG, IdleHeartbeat::sequence),
-                            f.field(FIXED64, IdleHeartbeat::wallMillis),
-                            f.field(LONG, IdleHeartbeat::mapVersion),
-                            f.field(LONG, IdleHeartbeat::quietMillis))),
+            variant(8, IdleHeartbeat.class, f -> f.field(IDLE_HEARTBEAT, idle -> idle)),
             variant(
                     9,
                     HeartbeatAck.class,
@@ -137,7 +137,13 @@ final class ControlCodecV1 {
                     15,
                     QueryReply.class,
                     f -> new QueryReply(
-                            f.field(LONG, QueryReply::id), f.field(PubSubCodecV1.REPLY, QueryReply::reply))));
+                            f.field(LONG, QueryReply::id), f.field(PubSubCodecV1.REPLY, QueryReply::reply))),
+            variant(
+                    16,
+                    BusyHeartbeat.class,
+                    f -> new BusyHeartbeat(
+                            f.field(IDLE_HEARTBEAT, BusyHeartbeat::heartbeat),
+                            f.field(LONG, BusyHeartbeat::durableSequence))));
 
     private ControlCodecV1() {}
 }

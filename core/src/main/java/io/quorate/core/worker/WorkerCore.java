@@ -136,6 +136,7 @@ public final class WorkerCore {
             case Message.ForwardReply reply -> gateway.handleReply(reply.reply());
             case Message.DirectiveReplies _,
                     Message.IdleHeartbeat _,
+                    Message.BusyHeartbeat _,
                     Message.HeartbeatAck _,
                     Message.Controllers _ -> {}
             case Message.Backup _, Message.Query _, Message.QueryReply _ -> {}

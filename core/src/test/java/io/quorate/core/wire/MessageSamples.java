@@ -65,6 +65,9 @@ final class MessageSamples {
         samples.put("order-answers", directiveReplies());
         addRouting(samples);
         samples.put("resting", new Message.IdleHeartbeat(19, 1_750_000_000_123L, 12, 1_800));
+        samples.put(
+                "busy-heartbeat",
+                new Message.BusyHeartbeat(new Message.IdleHeartbeat(19, 1_750_000_000_123L, 12, 0), 300));
         samples.put("heard", new Message.HeartbeatAck(19, true));
         samples.put(
                 "controllers", new Message.Controllers(List.of("http://10.0.0.1:8000", "http://controller-2:8000")));

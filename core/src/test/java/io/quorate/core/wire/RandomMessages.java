@@ -57,7 +57,11 @@ final class RandomMessages {
             case 4 -> new Message.ReplicationReplies(values.several(count, replication::reply));
             case 5 ->
                 values.anyBoolean() ? new Message.Forward(forwarded()) : new Message.ForwardAsUser("ann", forwarded());
-            case 6 -> new Message.IdleHeartbeat(values.number(), values.number(), values.number(), values.number());
+            case 6 -> {
+                var idle =
+                        new Message.IdleHeartbeat(values.number(), values.number(), values.number(), values.number());
+                yield values.anyBoolean() ? idle : new Message.BusyHeartbeat(idle, values.number());
+            }
             case 7 -> new Message.HeartbeatAck(values.number(), values.anyBoolean());
             case 8 -> new Message.Controllers(values.several(count, values::text));
             case 9 -> new Message.Backup(BackupSamples.MESSAGES.get(values.below(BackupSamples.MESSAGES.size())));

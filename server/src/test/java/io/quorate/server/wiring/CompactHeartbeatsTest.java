@@ -2,6 +2,7 @@ package io.quorate.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Watermark;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** An idle worker sends compact heartbeats to a controller that already has its state. */
+/** A worker without news sends compact heartbeats to a controller that already has its state. */
 class CompactHeartbeatsTest {
     private static final UUID CLUSTER = new UUID(1, 2);
     private static final UUID DISK = new UUID(3, 4);
@@ -31,6 +32,9 @@ class CompactHeartbeatsTest {
     private final List<Message> toWorker = new ArrayList<>();
     private final List<Heartbeat> received = new ArrayList<>();
     private boolean linked = true;
+    private int level;
+    private long quietMillis = 1_800;
+    private Watermark watermark = Watermark.NONE;
     private HeartbeatResponse response = heardAs(0, false);
 
     private final CompactHeartbeats worker = new CompactHeartbeats((_, message) -> linked && toController.add(message));
@@ -41,16 +45,16 @@ class CompactHeartbeatsTest {
             },
             (_, message) -> toWorker.add(message));
 
-    private static HeartbeatResponse heardAs(long sequence, boolean fullReportWanted) {
+    private HeartbeatResponse heardAs(long sequence, boolean fullReportWanted) {
         return new HeartbeatResponse.Accepted(
-                CLUSTER, sequence, fullReportWanted, Optional.empty(), Optional.empty(), 0);
+                CLUSTER, sequence, fullReportWanted, Optional.empty(), Optional.empty(), level);
     }
 
     private static PeerIdentity identity(long incarnation) {
         return new PeerIdentity(Optional.of(CLUSTER), "w1", PeerRole.WORKER, DISK, incarnation);
     }
 
-    private static Heartbeat heartbeat(long sequence, List<PartitionReport> reports) {
+    private Heartbeat heartbeat(long sequence, List<PartitionReport> reports) {
         return new Heartbeat(
                 "w1",
                 Optional.of(CLUSTER),
@@ -62,7 +66,7 @@ class CompactHeartbeatsTest {
                 Optional.empty(),
                 1_000 + sequence,
                 7,
-                1_800,
+                quietMillis,
                 sequence,
                 false,
                 reports,
@@ -72,7 +76,7 @@ class CompactHeartbeatsTest {
                 0,
                 false,
                 0,
-                Watermark.NONE);
+                watermark);
     }
 
     /** Completes an HTTP heartbeat and delivers the controller's acknowledgement on the peer link. */
@@ -84,30 +88,72 @@ class CompactHeartbeatsTest {
 
     @Test
     void anUpToDateControllerAcceptsCompactHeartbeats() {
-        assertThat(worker.send(heartbeat(1, List.of()), 0)).isFalse();
+        assertThat(worker.send(heartbeat(1, List.of()), level, 0)).isFalse();
         requestAnswered(1);
 
-        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
-        controller.received(identity(5), (Message.IdleHeartbeat) toController.getLast());
+        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
+        deliver();
 
         assertThat(received).containsExactly(heartbeat(2, List.of()));
         assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
                 .isTrue();
         assertThat(worker.isInFlight()).isFalse();
-        assertThat(worker.send(heartbeat(3, List.of()), 0)).isTrue();
+        assertThat(worker.send(heartbeat(3, List.of()), level, 0)).isTrue();
+    }
+
+    private void deliver() {
+        controller.received(
+                identity(5),
+                toController.getLast() instanceof Message.IdleHeartbeat idle
+                        ? new Message.BusyHeartbeat(idle, 0)
+                        : (Message.BusyHeartbeat) toController.getLast());
+    }
+
+    @Test
+    void aBusyWorkerReportsItsWatermarkInCompactForm() {
+        level = FeatureLevel.V0_3;
+        quietMillis = 0;
+        requestAnswered(1);
+        watermark = new Watermark(0, 40);
+
+        for (int sequence = 2; sequence <= 3; sequence++) {
+            assertThat(worker.send(heartbeat(sequence, List.of()), level, 0)).isTrue();
+            deliver();
+            assertThat(received.getLast()).isEqualTo(heartbeat(sequence, List.of()));
+        }
+        assertThat(worker.hasTimedOut(100 * Now.NANOS_PER_MILLI)).isTrue();
+    }
+
+    @Test
+    void belowFeatureLevel4ANewWatermarkRequiresAnHttpHeartbeat() {
+        requestAnswered(1);
+        watermark = new Watermark(0, 40);
+
+        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isFalse();
+    }
+
+    @Test
+    void anOvertakenCompactHeartbeatIsIgnored() {
+        requestAnswered(1);
+        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
+        requestAnswered(3);
+
+        deliver();
+
+        assertThat(received).isEmpty();
     }
 
     @Test
     void changesRequireAnHttpHeartbeat() {
         requestAnswered(1);
 
-        assertThat(worker.send(heartbeat(2, List.of(REPORT)), 0)).isFalse();
+        assertThat(worker.send(heartbeat(2, List.of(REPORT)), level, 0)).isFalse();
         assertThat(toController).isEmpty();
     }
 
     @Test
     void aControllerThatDoesNotKnowTheWorkerRequestsAnHttpHeartbeat() {
-        controller.received(identity(5), new Message.IdleHeartbeat(9, 0, 7, 1_800));
+        controller.received(identity(5), new Message.BusyHeartbeat(new Message.IdleHeartbeat(9, 0, 7, 1_800), 0));
 
         assertThat(received).isEmpty();
         assertThat(toWorker).containsExactly(new Message.HeartbeatAck(9, false));
@@ -117,7 +163,7 @@ class CompactHeartbeatsTest {
     void aNewIncarnationIsNotMistakenForThePreviousOne() {
         requestAnswered(1);
 
-        controller.received(identity(6), new Message.IdleHeartbeat(2, 0, 7, 1_800));
+        controller.received(identity(6), new Message.BusyHeartbeat(new Message.IdleHeartbeat(2, 0, 7, 1_800), 0));
 
         assertThat(received).isEmpty();
         assertThat(toWorker).containsExactly(new Message.HeartbeatAck(2, false));
@@ -127,23 +173,23 @@ class CompactHeartbeatsTest {
     void aResponseWithContentTriggersAnHttpHeartbeat() {
         requestAnswered(1);
         response = heardAs(2, true);
-        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
+        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
 
-        controller.received(identity(5), (Message.IdleHeartbeat) toController.getLast());
+        deliver();
 
         assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
                 .isTrue();
-        assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
+        assertThat(worker.send(heartbeat(3, List.of()), level, 0)).isFalse();
     }
 
     @Test
     void aCompactHeartbeatTimesOutAfterOneSecond() {
         requestAnswered(1);
-        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
+        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
 
         assertThat(worker.hasTimedOut(999 * Now.NANOS_PER_MILLI)).isFalse();
         assertThat(worker.hasTimedOut(1_000 * Now.NANOS_PER_MILLI)).isTrue();
-        assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
+        assertThat(worker.send(heartbeat(3, List.of()), level, 0)).isFalse();
     }
 
     @Test
@@ -151,7 +197,7 @@ class CompactHeartbeatsTest {
         requestAnswered(1);
         linked = false;
 
-        assertThat(worker.send(heartbeat(2, List.of()), 0)).isFalse();
+        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isFalse();
         assertThat(worker.isInFlight()).isFalse();
     }
 }

@@ -327,7 +327,9 @@ public final class ControllerNode {
                 if (message instanceof Message.DirectiveReplies replies) {
                     loop.input(new ControllerInput.RepliesArrived(from.id(), replies.replies()));
                 } else if (message instanceof Message.IdleHeartbeat idle && service != null) {
-                    service.idleHeartbeat(from, idle);
+                    service.compactHeartbeat(from, new Message.BusyHeartbeat(idle, 0));
+                } else if (message instanceof Message.BusyHeartbeat busy && service != null) {
+                    service.compactHeartbeat(from, busy);
                 } else if (message instanceof Message.Backup backup && backups != null) {
                     backups.received(from.id(), backup.content());
                 }

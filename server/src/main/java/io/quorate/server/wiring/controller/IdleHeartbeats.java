@@ -1,5 +1,7 @@
 package io.quorate.server.wiring.controller;
 
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
@@ -11,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Caches each worker's last full heartbeat, so that a quiesced worker can send compact heartbeats over its peer
+ * Caches each worker's last full heartbeat, so that a worker without news can send compact heartbeats over its peer
  * connection instead. Confined to the controller's event loop.
  */
 public final class IdleHeartbeats {
@@ -36,12 +38,12 @@ public final class IdleHeartbeats {
     }
 
     /**
-     * Records a full heartbeat and its response. If the worker is quiescing, tells it that compact heartbeats suffice.
+     * Records a full heartbeat and its response. Tells the worker that compact heartbeats suffice; below feature level 4, only if it is quiescing.
      */
     public void record(Heartbeat heartbeat, HeartbeatResponse response) {
         if (response instanceof HeartbeatResponse.Accepted accepted) {
             last.put(heartbeat.worker(), new LastHeartbeat(heartbeat, accepted.level()));
-            if (heartbeat.quietMillis() > 0) {
+            if (heartbeat.quietMillis() > 0 || accepted.level() >= FeatureLevel.V0_3) {
                 link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
             }
         } else {
@@ -52,16 +54,21 @@ public final class IdleHeartbeats {
     /**
      * Expands a compact heartbeat from the cache and handles it. The reply tells the worker whether to send a full one.
      */
-    public void received(PeerIdentity worker, Message.IdleHeartbeat idle) {
+    public void received(PeerIdentity worker, Message.BusyHeartbeat message) {
+        Message.IdleHeartbeat idle = message.heartbeat();
         LastHeartbeat before = last.get(worker.id());
+        // One that an HTTP heartbeat has overtaken would look like a second process with the same disk.
         if (before == null
+                || before.heartbeat().sequence() >= idle.sequence()
                 || !before.heartbeat().disk().equals(worker.diskUuid())
                 || before.heartbeat().incarnation() != worker.incarnation()) {
             link.accept(worker.id(), new Message.HeartbeatAck(idle.sequence(), false));
             return;
         }
+        Heartbeat expanded = expand(before.heartbeat(), idle, message.durableSequence());
+        last.put(worker.id(), new LastHeartbeat(expanded, before.level()));
         listener.heartbeat(
-                expand(before.heartbeat(), idle),
+                expanded,
                 response -> link.accept(
                         worker.id(),
                         new Message.HeartbeatAck(idle.sequence(), hasNoUpdates(response, before.level()))));
@@ -75,7 +82,7 @@ public final class IdleHeartbeats {
                 && accepted.access().isEmpty();
     }
 
-    private static Heartbeat expand(Heartbeat before, Message.IdleHeartbeat idle) {
+    private static Heartbeat expand(Heartbeat before, Message.IdleHeartbeat idle, long durableSequence) {
         return new Heartbeat(
                 before.worker(),
                 before.cluster(),
@@ -97,6 +104,6 @@ public final class IdleHeartbeats {
                 before.stopped(),
                 false,
                 before.accessVersion(),
-                before.watermark());
+                before.watermark().max(new Watermark(0, durableSequence)));
     }
 }

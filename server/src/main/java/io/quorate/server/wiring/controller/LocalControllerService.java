@@ -64,8 +64,7 @@ final class LocalControllerService implements ControllerService {
         });
     }
 
-    /** Handles the compact heartbeat of a quiesced worker. */
-    void idleHeartbeat(PeerIdentity worker, Message.IdleHeartbeat message) {
+    void compactHeartbeat(PeerIdentity worker, Message.BusyHeartbeat message) {
         idleWorkers.received(worker, message);
     }
 

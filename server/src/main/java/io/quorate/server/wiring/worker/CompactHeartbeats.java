@@ -1,44 +1,68 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Message;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The heartbeats of an idle worker: a few bytes on the controller's peer link instead of an HTTP request.
+ * The heartbeats of a worker that has nothing to report: a few bytes on the controller's peer link instead of an HTTP request.
  *
- * <p>An idle process runs with cold CPU caches, so the cost of a heartbeat depends on the length of its code path. Used
+ * <p>A heartbeat runs with cold CPU caches, so its cost depends on the length of its code path. Used
  * on the event loop.
  */
 public final class CompactHeartbeats {
-    private static final long TIMEOUT_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+    private static final long IDLE_TIMEOUT_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+
+    /** A worker that has announced no pause is soon suspected, so it sends its next heartbeat in any case. */
+    private static final long BUSY_TIMEOUT_NANOS = 10 * Now.NANOS_PER_MILLI;
 
     private final BiPredicate<String, Message> link;
     private Optional<String> controller = Optional.empty();
     private long inFlightSequence;
-    private long sentNanos;
+    private long timeoutAtNanos;
+
+    /** The watermark that the controller has, if it accepts compact heartbeats. */
+    private Watermark reported = Watermark.NONE;
 
     /** @param link sends a message to a node; returns false if it cannot */
     public CompactHeartbeats(BiPredicate<String, Message> link) {
         this.link = link;
     }
 
-    /** Sends the heartbeat in compact form if it has no changes and a controller accepts that form. */
-    public boolean send(Heartbeat heartbeat, long nowNanos) {
-        if (controller.isEmpty() || hasChanges(heartbeat)) {
+    /**
+     * Sends the heartbeat in compact form if it has no changes and a controller accepts that form. Otherwise the caller
+     * must send it over HTTP.
+     *
+     * @param level the cluster's feature level
+     */
+    public boolean send(Heartbeat heartbeat, int level, long nowNanos) {
+        Watermark before = reported;
+        reported = heartbeat.watermark();
+        boolean hasAdvanced = !reported.equals(before);
+        if (controller.isEmpty()
+                || hasChanges(heartbeat)
+                || (hasAdvanced && (level < FeatureLevel.V0_3 || reported.confirmed() != before.confirmed()))) {
             return false;
         }
-        Message idle = new Message.IdleHeartbeat(
+        var idle = new Message.IdleHeartbeat(
                 heartbeat.sequence(), heartbeat.wallMillis(), heartbeat.mapVersion(), heartbeat.quietMillis());
-        if (!link.test(controller.get(), idle)) {
+        if (!link.test(controller.get(), hasAdvanced ? new Message.BusyHeartbeat(idle, reported.sequence()) : idle)) {
             controller = Optional.empty();
             return false;
         }
         inFlightSequence = heartbeat.sequence();
-        sentNanos = nowNanos;
+        timeoutAtNanos = nowNanos + (heartbeat.quietMillis() > 0 ? IDLE_TIMEOUT_NANOS : BUSY_TIMEOUT_NANOS);
         return true;
+    }
+
+    /** The last heartbeat was not accepted, so the next one must use HTTP. */
+    public void lost() {
+        reported = Watermark.NONE;
+        controller = Optional.empty();
     }
 
     private static boolean hasChanges(Heartbeat heartbeat) {
@@ -56,11 +80,11 @@ public final class CompactHeartbeats {
 
     /** Whether the heartbeat in flight has timed out. If so, the next one uses HTTP. */
     public boolean hasTimedOut(long nowNanos) {
-        if (!isInFlight() || nowNanos - sentNanos < TIMEOUT_NANOS) {
+        if (!isInFlight() || nowNanos - timeoutAtNanos < 0) {
             return false;
         }
         inFlightSequence = 0;
-        controller = Optional.empty();
+        lost();
         return true;
     }
 

@@ -64,9 +64,6 @@ final class HeartbeatSender {
     private boolean stopped;
     private String loggedReason = "";
 
-    /** The watermark of the last HTTP heartbeat, unless that was lost. A compact heartbeat cannot change it. */
-    private Watermark reported = Watermark.NONE;
-
     HeartbeatSender(
             Vertx vertx,
             HeartbeatClient client,
@@ -146,9 +143,7 @@ final class HeartbeatSender {
             inFlight = true;
             resend = false;
             Heartbeat heartbeat = heartbeat();
-            boolean sameWatermark = heartbeat.watermark().equals(reported);
-            if (!sameWatermark || !compact.send(heartbeat, loop.now().monotonicNanos())) {
-                reported = heartbeat.watermark();
+            if (!compact.send(heartbeat, loop.core().level(), loop.now().monotonicNanos())) {
                 client.send(heartbeat, this::handleResponse);
             }
         }
@@ -214,7 +209,7 @@ final class HeartbeatSender {
         }
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
             loop.core().reportsLost();
-            reported = Watermark.NONE;
+            compact.lost();
         }
         if (reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.NotReady(String reason))
                 && !reason.equals(loggedReason)) {
