@@ -128,7 +128,7 @@ public final class Dictionary {
         byte[] target = field.toArray();
         Page page = tree.root();
         for (int index = 0; index < page.entries(); index++) {
-            if (page.compare(index, target) == 0) {
+            if (page.hasKeyAt(index, target)) {
                 return index;
             }
         }

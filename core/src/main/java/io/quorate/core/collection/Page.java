@@ -44,6 +44,12 @@ final class Page {
         this.entries = count;
     }
 
+    private Page(byte[] data, int[] starts, int entries) {
+        this.data = data;
+        this.starts = starts;
+        this.entries = entries;
+    }
+
     static Page ofHeight(int height) {
         return new Page(new byte[] {(byte) height});
     }
@@ -108,9 +114,20 @@ final class Page {
     }
 
     /** Compares an entry's key with another key, as unsigned bytes. */
-    int compare(int index, byte[] key) {
-        int start = starts[index];
-        return Arrays.compareUnsigned(data, skipVarint(start), skipString(start), key, 0, key.length);
+    private int compare(int index, byte[] key) {
+        int from = skipVarint(starts[index]);
+        int length = skipString(starts[index]) - from;
+        // Keys mostly differ in their first bytes, where a plain loop is faster than Arrays.compareUnsigned.
+        for (int at = 0; at < Math.min(length, key.length); at++) {
+            if (data[from + at] != key[at]) {
+                return Byte.compareUnsigned(data[from + at], key[at]);
+            }
+        }
+        return length - key.length;
+    }
+
+    boolean hasKeyAt(int index, byte[] key) {
+        return index < entries && compare(index, key) == 0;
     }
 
     /** In a leaf, the first entry that is not less than the key. Otherwise the child that covers the key. */
@@ -155,6 +172,18 @@ final class Page {
             packer.string(item.key()).string(item.value());
         }
         return new Page(packer.raw(data, starts[to], data.length).toArray());
+    }
+
+    /** Returns this page with another count for a child. Most changes of a page that is not a leaf are of this kind. */
+    Page withCount(int index, long count) {
+        int at = skipVarint(skipVarint(skipString(starts[index])));
+        byte[] encoded = new BytePacker(starts[index + 1] - at).varint(count).toArray();
+        if (at + encoded.length != starts[index + 1]) {
+            return splice(index, index + 1, List.of(reference(key(index), child(index), count)));
+        }
+        byte[] changed = data.clone();
+        System.arraycopy(encoded, 0, changed, at, encoded.length);
+        return new Page(changed, starts, entries);
     }
 
     Page slice(int from, int to) {

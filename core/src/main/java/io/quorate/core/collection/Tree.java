@@ -32,11 +32,34 @@ public final class Tree {
         END
     }
 
-    /** @param value null if the key is absent */
-    private record Location(long rank, @Nullable Bytes value) {}
+    /** An item to store, and what the descent to its leaf has found. */
+    private static final class Edit {
+        /** Null if a position guides the descent. */
+        final byte @Nullable [] key;
 
-    /** @param key guides the descent if it is not null, because a position may lie between two leaves */
-    private record Edit(@Nullable Bytes key, int removed, Item item, Growth growth) {}
+        final Item item;
+        int removed;
+
+        @Nullable Bytes previous;
+
+        boolean isFirst = true;
+        boolean isLast = true;
+
+        Edit(byte[] key, Item item) {
+            this.key = key;
+            this.item = item;
+        }
+
+        Edit(int removed, Item item) {
+            this.key = null;
+            this.removed = removed;
+            this.item = item;
+        }
+
+        Growth growth() {
+            return isLast ? Growth.END : isFirst ? Growth.START : Growth.MIDDLE;
+        }
+    }
 
     private record SplitPage(Bytes separator, Page page) {}
 
@@ -110,53 +133,52 @@ public final class Tree {
 
     /** Returns the number of items whose keys are less than this one. */
     public long rank(Bytes key) {
-        return locate(key.toArray()).rank();
-    }
-
-    public Optional<Bytes> find(Bytes key) {
-        return Optional.ofNullable(locate(key.toArray()).value());
-    }
-
-    private Location locate(byte[] key) {
+        byte[] target = key.toArray();
         long rank = 0;
         for (Page page = root; ; ) {
-            int index = page.search(key);
+            int index = page.search(target);
             rank += page.countBefore(index);
             if (page.isLeaf()) {
-                boolean isFound = index < page.entries() && page.compare(index, key) == 0;
-                return new Location(rank, isFound ? page.value(index) : null);
+                return rank;
             }
             page = pages.read(page.child(index));
         }
     }
 
+    public Optional<Bytes> find(Bytes key) {
+        byte[] target = key.toArray();
+        Page page = root;
+        while (!page.isLeaf()) {
+            page = pages.read(page.child(page.search(target)));
+        }
+        int index = page.search(target);
+        return page.hasKeyAt(index, target) ? Optional.of(page.value(index)) : Optional.empty();
+    }
+
     /** Adds or replaces an item; returns the previous value. */
     public Optional<Bytes> put(Bytes key, Bytes value) {
-        Location at = locate(key.toArray());
-        if (at.value() == null || !value.equals(at.value())) {
-            edit(at.rank(), key, at.value() == null ? 0 : 1, new Item(key, value));
-        }
-        return Optional.ofNullable(at.value());
+        Edit edit = new Edit(key.toArray(), new Item(key, value));
+        apply(edit, 0);
+        return Optional.ofNullable(edit.previous);
     }
 
     /** Inserts an item before the one at a position. Only for trees that are not ordered by key. */
     public void insert(long position, Item item) {
         Objects.checkIndex(position, size + 1);
-        edit(position, null, 0, item);
+        apply(new Edit(0, item), position);
     }
 
     /** Replaces the item at a position. In a tree that is ordered by key, the key must stay the same. */
     public void set(long position, Item item) {
         Objects.checkIndex(position, size);
-        edit(position, null, 1, item);
+        apply(new Edit(1, item), position);
     }
 
-    private void edit(long position, @Nullable Bytes key, int removed, Item item) {
-        Growth growth = position + removed == size ? Growth.END : position == 0 ? Growth.START : Growth.MIDDLE;
-        root = edit(root, position, new Edit(key, removed, item, growth));
-        size += 1 - removed;
+    private void apply(Edit edit, long position) {
+        root = edit(root, position, edit);
+        size += 1 - edit.removed;
         while (root.bytes() > (root.isLeaf() ? inlineBytes : INTERIOR_BYTES) && canSplit(root)) {
-            List<Item> children = split(Bytes.EMPTY, root, growth).stream()
+            List<Item> children = split(Bytes.EMPTY, root, edit.growth()).stream()
                     .map(part -> reference(part.separator(), pages.add(part.page()), part.page()))
                     .toList();
             root = Page.ofHeight(root.height() + 1).splice(0, 0, children);
@@ -165,23 +187,30 @@ public final class Tree {
 
     /** Returns the changed page, which its parent splits if necessary. */
     private Page edit(Page page, long position, Edit edit) {
+        int index = edit.key != null ? page.search(edit.key) : page.isLeaf() ? (int) position : page.childAt(position);
+        edit.isFirst &= index == 0;
         if (page.isLeaf()) {
-            return page.splice((int) position, (int) position + edit.removed(), List.of(edit.item()));
+            if (edit.key != null && page.hasKeyAt(index, edit.key)) {
+                edit.removed = 1;
+                edit.previous = page.value(index);
+            }
+            edit.isLast &= index + edit.removed == page.entries();
+            return edit.item.value().equals(edit.previous)
+                    ? page
+                    : page.splice(index, index + edit.removed, List.of(edit.item));
         }
-        int index = edit.key() == null
-                ? page.childAt(position)
-                : page.search(edit.key().toArray());
+        edit.isLast &= index == page.entries() - 1;
         long number = page.child(index);
         Page before = pages.read(number);
-        Page after = edit(before, position - page.countBefore(index), edit);
+        Page after = edit(before, edit.key == null ? position - page.countBefore(index) : 0, edit);
         if (after == before) {
             return page;
         }
-        List<SplitPage> parts = split(page.key(index), after, edit.growth());
-        if (parts.size() == 1 && edit.removed() == 1) {
+        if (!mustSplit(after)) {
             pages.write(number, after);
-            return page;
+            return edit.removed == 1 ? page : page.withCount(index, page.count(index) + 1);
         }
+        List<SplitPage> parts = split(page.key(index), after, edit.growth());
         int inPlaceIndex = edit.growth() == Growth.START ? parts.size() - 1 : 0;
         if (!parts.get(inPlaceIndex).page().content().equals(before.content())) {
             pages.write(number, parts.get(inPlaceIndex).page());
@@ -210,8 +239,12 @@ public final class Tree {
         return page.entries() >= 2 * minEntries(page);
     }
 
+    private static boolean mustSplit(Page page) {
+        return page.bytes() > maxBytes(page) && canSplit(page);
+    }
+
     private static List<SplitPage> split(Bytes separator, Page page, Growth growth) {
-        if (page.bytes() <= maxBytes(page) || !canSplit(page)) {
+        if (!mustSplit(page)) {
             return List.of(new SplitPage(separator, page));
         }
         int wanted = switch (growth) {
@@ -236,11 +269,12 @@ public final class Tree {
 
     /** Removes an item; returns its value. */
     public Optional<Bytes> remove(Bytes key) {
-        Location at = locate(key.toArray());
-        if (at.value() != null) {
-            removeRange(at.rank(), at.rank() + 1);
+        Optional<Bytes> value = find(key);
+        if (value.isPresent()) {
+            long rank = rank(key);
+            removeRead(rank, rank + 1);
         }
-        return Optional.ofNullable(at.value());
+        return value;
     }
 
     /** Removes the items from {@code from} to {@code to}, exclusive. Leaves that lie wholly inside are not read. */
@@ -252,6 +286,11 @@ public final class Tree {
         if (!readForRemoval(root, from, to)) {
             throw new PageUnavailable();
         }
+        removeRead(from, to);
+    }
+
+    /** Removes a range whose pages have been read. */
+    private void removeRead(long from, long to) {
         root = cut(root, from, to);
         size -= to - from;
         if (size == 0) {
@@ -286,9 +325,15 @@ public final class Tree {
             return page.splice((int) Math.max(0, from), (int) Math.min(to, page.entries()), List.of());
         }
         int first = page.childAt(Math.max(0, from));
+        long start = page.countBefore(first);
+        long count = page.count(first);
+        if (from >= start && to <= start + count && to - from < count) {
+            pages.write(page.child(first), cut(pages.read(page.child(first)), from - start, to - start));
+            return mergeIfSmall(page.withCount(first, count - (to - from)), first);
+        }
         int index = first;
         List<Item> remaining = new ArrayList<>(2);
-        for (long start = page.countBefore(first); index < page.entries() && start < to; index++) {
+        for (; index < page.entries() && start < to; index++) {
             long number = page.child(index);
             long end = start + page.count(index);
             if (start >= from && end <= to) {

@@ -2,7 +2,6 @@ package io.quorate.core.log;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
-import java.nio.ByteBuffer;
 
 /**
  * The keys of {@link Space#PAGES}.
@@ -17,7 +16,6 @@ import java.nio.ByteBuffer;
  */
 public final class PageKeys {
 
-    private static final int MAX_NUMBER_BYTES = 1 + Long.BYTES;
     private static final byte ID = 0;
     private static final byte PAGE = 1;
 
@@ -33,17 +31,25 @@ public final class PageKeys {
     }
 
     private static Bytes key(Bytes prefix, byte end, long... numbers) {
-        ByteBuffer key = ByteBuffer.allocate(prefix.length() + numbers.length * MAX_NUMBER_BYTES + 1);
-        prefix.putTo(key);
+        int length = prefix.length() + 1;
         for (long number : numbers) {
-            int bytes = Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number), Byte.SIZE);
-            key.put((byte) bytes);
-            for (int index = bytes - 1; index >= 0; index--) {
-                key.put((byte) (number >>> (Byte.SIZE * index)));
+            length += 1 + bytesOf(number);
+        }
+        byte[] key = new byte[length];
+        prefix.copyTo(key, 0);
+        int at = prefix.length();
+        for (long number : numbers) {
+            key[at++] = (byte) bytesOf(number);
+            for (int index = bytesOf(number) - 1; index >= 0; index--) {
+                key[at++] = (byte) (number >>> (Byte.SIZE * index));
             }
         }
-        key.put(end);
-        return Bytes.copyOf(key.array(), 0, key.position());
+        key[at] = end;
+        return Bytes.wrap(key);
+    }
+
+    private static int bytesOf(long number) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(number) + Byte.SIZE - 1) / Byte.SIZE;
     }
 
     /** Whether a key in a space is an ID, whose removal drops a collection. It sorts directly before its pages. */

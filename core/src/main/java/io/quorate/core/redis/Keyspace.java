@@ -383,7 +383,7 @@ public final class Keyspace {
     }
 
     private void markDatabase() {
-        if (context.database() > 0) {
+        if (context.database() > 0 && !partition.isMarked(context.database())) {
             UsedKey marker = read(use(Databases.prefix(context.database())));
             if (marker.value == null) {
                 change(marker, Databases.MARKER, Lifetime.FOREVER);

@@ -11,6 +11,11 @@ public interface PartitionView {
     /** Returns the unexpired record of a stored key, with its expiry as a Unix time. */
     Optional<Record> unexpired(Bytes storedKey);
 
+    /** Whether a database is known to have a {@linkplain Databases marker} that does not expire. */
+    default boolean isMarked(int database) {
+        return false;
+    }
+
     /** Returns about {@code limit} unexpired keys with the prefix, starting at {@code from}. */
     default Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
         throw new IllegalStateException("only a leader lists keys");

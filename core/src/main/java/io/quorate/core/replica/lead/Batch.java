@@ -22,9 +22,11 @@ import io.quorate.core.replica.table.EntrySizes;
 import io.quorate.core.replica.table.Lookup;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -51,6 +53,8 @@ final class Batch {
     private final Map<Bytes, Integer> replaceableKeys = new HashMap<>();
 
     private final Map<Bytes, Integer> replaceablePages = new HashMap<>();
+    private final Set<Bytes> markers = new HashSet<>();
+
     private Consumer<Change> listener = _ -> {};
     private boolean mayHavePages;
     private long createdIds;
@@ -126,6 +130,11 @@ final class Batch {
     /** Whether a key may own pages. A write must then read the record that it replaces, so that it can drop them. */
     boolean mayHavePages() {
         return mayHavePages;
+    }
+
+    /** A cache of the keys that hold a database's marker, which every write to it checks. A change removes its key. */
+    Set<Bytes> markers() {
+        return markers;
     }
 
     Bytes newCollectionId(Bytes databasePrefix) {
@@ -284,6 +293,11 @@ final class Batch {
         if (changes.isEmpty()) {
             logTimeMillis();
             context.touch(replica.partition);
+        }
+        if (change instanceof Change.Clear) {
+            markers.clear();
+        } else if (!markers.isEmpty()) {
+            change.clientKey().ifPresent(markers::remove);
         }
         changes.add(change);
         bytes += EntrySizes.of(change);

@@ -7,6 +7,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
@@ -58,6 +59,17 @@ final class RunView implements PartitionView {
     @Override
     public Optional<Bytes> collectionPage(Bytes pageKey) {
         return read(Space.PAGES, pageKey).map(record -> record.value().bytes());
+    }
+
+    @Override
+    public boolean isMarked(int database) {
+        Bytes key = Databases.prefix(database);
+        return batch.markers().contains(key)
+                || (read(Space.KEYS, key)
+                                .filter(record -> record.expiresMillis() == Record.NEVER)
+                                .filter(record -> Databases.isMarker(key, record.value()))
+                                .isPresent()
+                        && batch.markers().add(key));
     }
 
     @Override
@@ -117,7 +129,7 @@ final class RunView implements PartitionView {
 
     /** Returns a record as stored, expired or not. */
     Optional<Record> read(Space space, Bytes key) {
-        if (batch.isUncommitted(space, key)) {
+        if (requiredIndex != batch.lastAssignedIndex() && batch.isUncommitted(space, key)) {
             requiredIndex = batch.lastAssignedIndex();
         }
         return switch (batch.lookup(space, key)) {
