@@ -55,8 +55,8 @@ public final class EntryCodecV1 {
     private static final int MAX_CHANGE_BYTES = 5 * MAX_VARINT_BYTES;
     private static final int MAX_BYTES_PER_CHAR = 3;
 
-    /** Longer encodings are not cached, because encoding them again is as fast as copying them. */
-    private static final int MAX_CACHED_BYTES = 4 << 10;
+    /** Longer encodings are not cached, because they would double the memory of entries that are in flight. */
+    private static final int MAX_CACHED_BYTES = 256 << 10;
 
     private EntryCodecV1() {}
 

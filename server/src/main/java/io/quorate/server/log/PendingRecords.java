@@ -1,8 +1,8 @@
 package io.quorate.server.log;
 
-import io.quorate.api.Bytes;
 import io.quorate.server.log.block.BlockBuffer;
 import io.quorate.server.log.block.BlockFormatV1;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,10 +36,10 @@ final class PendingRecords {
     }
 
     /** Buffers a record and returns its sequence number. */
-    long append(Bytes record) {
-        if (record.isEmpty() || record.length() > settings.maxRecordBytes()) {
+    long append(ByteBuffer record) {
+        if (!record.hasRemaining() || record.remaining() > settings.maxRecordBytes()) {
             throw new IllegalArgumentException(
-                    "Record has " + record.length() + " bytes, must be 1 to " + settings.maxRecordBytes());
+                    "Record has " + record.remaining() + " bytes, must be 1 to " + settings.maxRecordBytes());
         }
         long sequence;
         lock.lock();
@@ -47,12 +47,12 @@ final class PendingRecords {
             if (rejection != null) {
                 throw new IllegalStateException(rejection);
             }
-            if (!filling.fits(record.length())) {
-                rotate(record.length());
+            if (!filling.fits(record.remaining())) {
+                rotate(record.remaining());
             }
             filling.add(record);
             sequence = nextSequence++;
-            pendingBytes.addAndGet(BlockFormatV1.FRAME_BYTES + record.length());
+            pendingBytes.addAndGet(BlockFormatV1.FRAME_BYTES + record.remaining());
         } finally {
             lock.unlock();
         }

@@ -1,9 +1,9 @@
 package io.quorate.server.log;
 
-import io.quorate.api.Bytes;
 import io.quorate.server.log.block.BlockFormatV1;
 import io.quorate.server.log.disk.LogFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +86,7 @@ public final class SharedLog implements AutoCloseable {
      * @throws IllegalArgumentException if the record is empty or too long
      * @throws IllegalStateException if the log has failed or is closed
      */
-    public long append(Bytes record) {
+    public long append(ByteBuffer record) {
         if (pending.pendingBytes() > settings.pendingLimitBytes()) {
             failure.report(new IOException("The disk is not keeping up: " + pending.pendingBytes()
                     + " bytes of log records are pending, above the limit of " + settings.pendingLimitBytes()));

@@ -46,7 +46,7 @@ class DiskLogTest {
             SharedLog log = open(settings, restart * 3_000L);
             for (int i = 1; i <= 3_000; i++) {
                 long sequence = restart * 3_000L + i;
-                assertThat(log.append(record(sequence))).isEqualTo(sequence);
+                assertThat(log.append(record(sequence).asBuffer())).isEqualTo(sequence);
             }
             assertThat(restart == 0 || read.size() == restart * 3_000).isTrue();
             log.close();
@@ -63,7 +63,7 @@ class DiskLogTest {
         LogSettings settings = LogHarness.realistic(writes);
         SharedLog log = open(settings, 0);
         for (long sequence = 1; sequence <= 12; sequence++) {
-            log.append(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES));
+            log.append(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES).asBuffer());
             log.write();
             await(log, sequence);
             log.release(sequence - 1);
@@ -83,7 +83,7 @@ class DiskLogTest {
     @EnumSource
     void aLogWrittenInOneIoModeIsReadableInBoth(DirectWrites writes) throws IOException {
         SharedLog log = open(LogHarness.realistic(writes), 0);
-        log.append(Bytes.utf8("a"));
+        log.append(Bytes.utf8("a").asBuffer());
         log.close();
         for (DirectWrites other : DirectWrites.values()) {
             open(LogHarness.realistic(other), 1).close();

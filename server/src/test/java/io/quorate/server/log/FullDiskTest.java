@@ -104,15 +104,15 @@ class FullDiskTest {
         harness.openClean();
         assertThat(harness.log().hasCapacity()).isTrue();
         while (harness.log().hasCapacity()) {
-            harness.log().append(LogHarness.record(1, 10_000));
+            harness.log().append(LogHarness.record(1, 10_000).asBuffer());
         }
         assertThat(harness.log().stats().pendingBytes()).isBetween(1L << 20, (1L << 20) + 11_000);
-        harness.log().append(LogHarness.record(1, 10_000));
+        harness.log().append(LogHarness.record(1, 10_000).asBuffer());
         assertThat(harness.failures()).isEmpty();
 
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 400; i++) {
-                        harness.log().append(LogHarness.record(1, 10_000));
+                        harness.log().append(LogHarness.record(1, 10_000).asBuffer());
                     }
                 })
                 .isInstanceOf(IllegalStateException.class);
@@ -124,7 +124,7 @@ class FullDiskTest {
         LogWriter.Step step = LogWriter.Step.IDLE;
         while (step != LogWriter.Step.STARVED || harness.log().maintainOnce() == SegmentMaintenance.Result.PROGRESSED) {
             if (step != LogWriter.Step.STARVED) {
-                appended = harness.log().append(LogHarness.record(1, 3_000));
+                appended = harness.log().append(LogHarness.record(1, 3_000).asBuffer());
             }
             step = harness.log().writeOnce();
         }

@@ -40,11 +40,11 @@ class GroupCommitTest {
 
         files.waiting.drainPermits();
         files.guard.drainPermits();
-        log.append(Bytes.utf8("first"));
+        log.append(Bytes.utf8("first").asBuffer());
         log.write();
         assertThat(files.waiting.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
         for (int i = 0; i < 1_000; i++) {
-            log.append(LogHarness.record(i, 100));
+            log.append(LogHarness.record(i, 100).asBuffer());
             log.write();
         }
         assertThat(log.durableSequence()).isZero();
@@ -67,7 +67,7 @@ class GroupCommitTest {
                 .open((sequence, record) -> {}, SharedLog::start);
         SharedLog log = ((RecoveredLog.Clean) recovered).log();
         for (int i = 1; i <= 20; i++) {
-            log.append(LogHarness.record(i, 10));
+            log.append(LogHarness.record(i, 10).asBuffer());
         }
         log.write();
         log.close();
@@ -86,7 +86,7 @@ class GroupCommitTest {
                 .open((sequence, record) -> {}, SharedLog::start);
         SharedLog log = ((RecoveredLog.Clean) recovered).log();
         for (int i = 1; i <= 500; i++) {
-            log.append(LogHarness.record(i, 1_000));
+            log.append(LogHarness.record(i, 1_000).asBuffer());
         }
         log.close();
 

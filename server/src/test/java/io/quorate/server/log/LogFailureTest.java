@@ -22,11 +22,11 @@ class LogFailureTest {
         SharedLog log = opened(files, listener);
         files.failSyncs(true);
 
-        log.append(Bytes.utf8("a"));
+        log.append(Bytes.utf8("a").asBuffer());
         log.write();
 
         assertThat(listener.failed.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThatThrownBy(() -> log.append(Bytes.utf8("b")))
+        assertThatThrownBy(() -> log.append(Bytes.utf8("b").asBuffer()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("injected sync failure");
         log.close();
@@ -45,7 +45,7 @@ class LogFailureTest {
         };
         SharedLog log = opened(new MemoryLogFiles(), listener);
 
-        log.append(Bytes.utf8("a"));
+        log.append(Bytes.utf8("a").asBuffer());
         log.write();
 
         assertThat(listener.failed.await(10, TimeUnit.SECONDS)).isTrue();

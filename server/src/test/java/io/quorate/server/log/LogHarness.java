@@ -90,7 +90,7 @@ public final class LogHarness implements LogListener {
 
     /** Appends one record and makes it a block of its own. */
     long write(Bytes record) throws IOException {
-        long sequence = log().append(record);
+        long sequence = log().append(record.asBuffer());
         flush();
         return sequence;
     }

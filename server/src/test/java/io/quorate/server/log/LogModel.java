@@ -51,7 +51,7 @@ final class LogModel {
     }
 
     void append(Bytes record) {
-        long sequence = harness.log().append(record);
+        long sequence = harness.log().append(record.asBuffer());
         assertThat(appended.put(sequence, record)).isNull();
         assertThat(sequence).isEqualTo(appended.size() == 1 ? sequence : appended.lowerKey(sequence) + 1);
     }

@@ -51,7 +51,7 @@ class LogRecoveryTest {
     void recordsOfAllSizesAreReplayedInOrderAcrossSegments() throws IOException {
         harness.openClean();
         for (int i = 1; i <= 200; i++) {
-            harness.log().append(LogHarness.record(i, 1 + i * 59 % 12_000));
+            harness.log().append(LogHarness.record(i, 1 + i * 59 % 12_000).asBuffer());
             if (i % 7 == 0) {
                 harness.flush();
             }
@@ -87,7 +87,7 @@ class LogRecoveryTest {
     void unwrittenRecordsAreNotRecovered() throws IOException {
         harness.openClean();
         harness.write(Bytes.utf8("a"));
-        harness.log().append(Bytes.utf8("b"));
+        harness.log().append(Bytes.utf8("b").asBuffer());
 
         assertThat(harness.openClean().lastSequence()).isEqualTo(1);
     }
@@ -124,8 +124,10 @@ class LogRecoveryTest {
     void emptyAndOversizedRecordsAreRejected() throws IOException {
         harness.openClean();
 
-        assertThatThrownBy(() -> harness.log().append(Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> harness.log().append(LogHarness.record(1, 12_001)))
+        assertThatThrownBy(() -> harness.log().append(Bytes.EMPTY.asBuffer()))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(
+                        () -> harness.log().append(LogHarness.record(1, 12_001).asBuffer()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("12000");
         assertThat(harness.write(LogHarness.record(1, 12_000))).isEqualTo(1);
@@ -136,7 +138,7 @@ class LogRecoveryTest {
         harness.openClean();
         harness.log().close();
 
-        assertThatThrownBy(() -> harness.log().append(Bytes.utf8("a")))
+        assertThatThrownBy(() -> harness.log().append(Bytes.utf8("a").asBuffer()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("The log is closed");
     }

@@ -79,7 +79,7 @@ class TornBlockTest {
         LogHarness harness = new LogHarness(files);
         harness.openClean();
         files.losePowerAfter(0);
-        harness.log().append(LogHarness.record(50, RECORD_BYTES));
+        harness.log().append(LogHarness.record(50, RECORD_BYTES).asBuffer());
         assertThatThrownBy(harness::flush).isInstanceOf(PowerLoss.class);
         files.powerOn(secondTear, RandomGenerator.of("L64X128MixRandom"));
         FaultyLogFiles whole = tornLog(Tear.everything());
@@ -106,7 +106,7 @@ class TornBlockTest {
         harness.openClean();
         harness.write(LogHarness.record(1, RECORD_BYTES));
         harness.write(LogHarness.record(2, RECORD_BYTES));
-        harness.log().append(LogHarness.record(3, RECORD_BYTES));
+        harness.log().append(LogHarness.record(3, RECORD_BYTES).asBuffer());
         files.losePowerAfter(1);
         assertThatThrownBy(harness::flush).isInstanceOf(PowerLoss.class);
         assertThat(harness.durable()).isEqualTo(2);

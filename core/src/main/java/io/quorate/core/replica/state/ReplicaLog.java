@@ -216,6 +216,8 @@ public final class ReplicaLog {
         int end = begin + 1;
         while (end < begin + CHUNK_ENTRIES
                 && slots.get(end).entry().term() == term
+                && !PackedEntries.isLarge(slots.get(begin).entry())
+                && !PackedEntries.isLarge(slots.get(end).entry())
                 && slots.get(end).offset() - offsetBeforeSlots <= CHUNK_BYTES) {
             end++;
         }

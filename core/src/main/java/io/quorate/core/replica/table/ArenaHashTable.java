@@ -6,7 +6,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * to trace.
  *
  * <p>It is a hash table with open addressing and linear probing. Each key and state is appended to a chunk. A new state
- * of the same length overwrites the old one; otherwise it is appended and the old space is wasted. Nothing is ever
- * removed. Thread-safe only after the last put.
+ * overwrites the old one if it fits. Otherwise it is appended with room to grow, and the old space is wasted. Nothing is
+ * ever removed. Thread-safe only after the last put.
  */
 final class ArenaHashTable {
     private static final int INITIAL_SLOTS = 16;
@@ -26,8 +28,14 @@ final class ArenaHashTable {
     /** A key and state that take more than this get a chunk of their own. */
     private static final int LARGE_BYTES = MAX_CHUNK_BYTES / 8;
 
-    /** Each key is preceded by its length and that of its state. */
-    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+    /** Each key is preceded by its length, the length of its state, and the room for that state. */
+    private static final int HEADER_BYTES = 3 * Integer.BYTES;
+
+    private static final int LENGTH_OFFSET = Integer.BYTES;
+    private static final int ROOM_OFFSET = 2 * Integer.BYTES;
+
+    /** A state that has outgrown its room gets this fraction of its length in addition. */
+    private static final int SPARE_DIVISOR = 4;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -65,19 +73,31 @@ final class ArenaHashTable {
         return size;
     }
 
-    /** Stores a copy of the buffer's remaining bytes under the key; returns false if it overwrote a state in place. */
-    boolean put(Bytes key, ByteBuffer state) {
+    /** Stores a copy of the buffer's remaining bytes under the key; returns the bytes that this has added to the table. */
+    int put(Bytes key, ByteBuffer state) {
         if (2 * size >= slots.length) {
             grow();
         }
         long hash = key.hash(seed);
         int slot = find(key, hash);
-        if (slots[slot] != 0 && replaced(slots[slot], state)) {
-            return false;
+        boolean isNew = slots[slot] == 0;
+        int added = 0;
+        if (isNew || (int) INT.get(chunkOf(slots[slot]), position(slots[slot]) + ROOM_OFFSET) < state.remaining()) {
+            int room = state.remaining() + (isNew ? 0 : state.remaining() / SPARE_DIVISOR);
+            added = HEADER_BYTES + key.length() + room;
+            size += isNew ? 1 : 0;
+            slots[slot] = (hash & ~ADDRESS_MASK) | (allocate(added) + 1);
+            byte[] chunk = chunkOf(slots[slot]);
+            int position = position(slots[slot]);
+            INT.set(chunk, position, key.length());
+            INT.set(chunk, position + ROOM_OFFSET, room);
+            key.copyTo(chunk, position + HEADER_BYTES);
         }
-        size += slots[slot] == 0 ? 1 : 0;
-        slots[slot] = (hash & ~ADDRESS_MASK) | (append(key, state) + 1);
-        return true;
+        byte[] chunk = chunkOf(slots[slot]);
+        int position = position(slots[slot]);
+        INT.set(chunk, position + LENGTH_OFFSET, state.remaining());
+        state.get(state.position(), chunk, position + HEADER_BYTES + key.length(), state.remaining());
+        return added;
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
@@ -93,12 +113,36 @@ final class ArenaHashTable {
     void forEach(BiConsumer<Bytes, ByteBuffer> action) {
         for (long word : slots) {
             if (word != 0) {
-                int position = position(word);
-                byte[] chunk = chunkOf(word);
-                action.accept(
-                        Bytes.copyOf(chunk, position + HEADER_BYTES, (int) INT.get(chunk, position)), state(word));
+                action.accept(key(word), state(word));
             }
         }
+    }
+
+    /** Returns a handle for each key, in the order of the keys. It is valid until the next {@link #put}. */
+    List<Long> sorted() {
+        List<Long> handles = new ArrayList<>(size);
+        for (long word : slots) {
+            if (word != 0) {
+                handles.add(word);
+            }
+        }
+        handles.sort(this::compareKeys);
+        return handles;
+    }
+
+    private int compareKeys(long one, long other) {
+        int from = position(one) + HEADER_BYTES;
+        int otherFrom = position(other) + HEADER_BYTES;
+        return Arrays.compareUnsigned(
+                chunkOf(one), from, from + keyBytes(one), chunkOf(other), otherFrom, otherFrom + keyBytes(other));
+    }
+
+    private int keyBytes(long word) {
+        return (int) INT.get(chunkOf(word), position(word));
+    }
+
+    Bytes key(long handle) {
+        return Bytes.copyOf(chunkOf(handle), position(handle) + HEADER_BYTES, keyBytes(handle));
     }
 
     /** The slot that has the key, or the free one where it belongs. */
@@ -127,29 +171,17 @@ final class ArenaHashTable {
         return ((int) word - 1) & (MAX_CHUNK_BYTES - 1);
     }
 
-    private ByteBuffer state(long word) {
-        byte[] chunk = chunkOf(word);
-        int position = position(word);
+    ByteBuffer state(long handle) {
+        byte[] chunk = chunkOf(handle);
+        int position = position(handle);
         int begin = position + HEADER_BYTES + (int) INT.get(chunk, position);
-        return ByteBuffer.wrap(chunk, begin, (int) INT.get(chunk, position + Integer.BYTES));
+        return ByteBuffer.wrap(chunk, begin, (int) INT.get(chunk, position + LENGTH_OFFSET));
     }
 
-    private boolean replaced(long word, ByteBuffer state) {
-        byte[] chunk = chunkOf(word);
-        int position = position(word);
-        boolean fits = (int) INT.get(chunk, position + Integer.BYTES) == state.remaining();
-        if (fits) {
-            int begin = position + HEADER_BYTES + (int) INT.get(chunk, position);
-            state.get(state.position(), chunk, begin, state.remaining());
-        }
-        return fits;
-    }
-
-    /** Returns the address at which the state was written. */
-    private long append(Bytes key, ByteBuffer state) {
-        int bytes = HEADER_BYTES + key.length() + state.remaining();
+    /** Returns the address of that many unused bytes. */
+    private long allocate(int bytes) {
         if (bytes > LARGE_BYTES) {
-            return write(add(bytes), 0, key, state);
+            return (long) add(bytes) << POSITION_BITS;
         }
         if (capacity - end < bytes) {
             capacity = Math.clamp(2L * capacity, INITIAL_CHUNK_BYTES, MAX_CHUNK_BYTES);
@@ -158,7 +190,7 @@ final class ArenaHashTable {
             end = 0;
         }
         end += bytes;
-        return write(current, end - bytes, key, state);
+        return (long) current << POSITION_BITS | (end - bytes);
     }
 
     /** Returns the index of the new chunk. */
@@ -169,15 +201,6 @@ final class ArenaHashTable {
         }
         chunks[chunkCount] = new byte[bytes];
         return chunkCount++;
-    }
-
-    private long write(int index, int position, Bytes key, ByteBuffer state) {
-        byte[] chunk = chunks[index];
-        INT.set(chunk, position, key.length());
-        INT.set(chunk, position + Integer.BYTES, state.remaining());
-        key.copyTo(chunk, position + HEADER_BYTES);
-        state.get(state.position(), chunk, position + HEADER_BYTES + key.length(), state.remaining());
-        return (long) index << POSITION_BITS | position;
     }
 
     private void grow() {

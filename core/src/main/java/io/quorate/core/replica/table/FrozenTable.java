@@ -3,15 +3,18 @@ package io.quorate.core.replica.table;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
+import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** An immutable memtable that is flushed to the store and then serves as a read cache. Thread-safe. */
 public final class FrozenTable {
+    private record Cell(Space space, long handle) {}
+
     private final MemTable memTable;
 
     FrozenTable(MemTable memTable) {
@@ -27,28 +30,36 @@ public final class FrozenTable {
         return memTable.cleared();
     }
 
-    /** The changes, sorted by space and key, each key once. The pages of a dropped collection are left out. */
+    /**
+     * The changes, sorted by space and key, each key once. The pages of a dropped collection are left out. A change is
+     * decoded on access, because all of them together would live long enough to prolong garbage collections.
+     */
     public List<StoredChange> sorted() {
-        List<StoredChange> changes = new ArrayList<>();
+        List<Cell> cells = new ArrayList<>();
         for (Space space : Space.values()) {
-            int from = changes.size();
-            memTable.forEach(
-                    space, _ -> true, (key, state) -> changes.add(new StoredChange(space, key, record(state))));
-            changes.subList(from, changes.size()).sort(Comparator.comparing(StoredChange::key));
-        }
-        return withoutDroppedPages(changes);
-    }
-
-    private static List<StoredChange> withoutDroppedPages(List<StoredChange> sorted) {
-        List<StoredChange> kept = new ArrayList<>(sorted.size());
-        Bytes dropped = null;
-        for (StoredChange change : sorted) {
-            if (dropped == null || !change.key().startsWith(dropped)) {
-                kept.add(change);
-                dropped = change.dropsCollection() ? change.key() : null;
+            Bytes dropped = null;
+            for (long handle : memTable.of(space).sorted()) {
+                Bytes key = memTable.dropsCollection() ? memTable.of(space).key(handle) : null;
+                if (key == null || dropped == null || !key.startsWith(dropped)) {
+                    cells.add(new Cell(space, handle));
+                    dropped = key != null && PageKeys.isId(space, key) ? key : null;
+                }
             }
         }
-        return kept;
+        return new AbstractList<>() {
+            @Override
+            public StoredChange get(int index) {
+                Cell cell = cells.get(index);
+                ArenaHashTable table = memTable.of(cell.space());
+                return new StoredChange(
+                        cell.space(), table.key(cell.handle()), record(MemTable.lookup(table.state(cell.handle()))));
+            }
+
+            @Override
+            public int size() {
+                return cells.size();
+            }
+        };
     }
 
     private static Optional<Record> record(Lookup state) {

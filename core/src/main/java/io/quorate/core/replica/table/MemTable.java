@@ -23,6 +23,12 @@ final class MemTable {
     /** The tombstone. No encoded record is empty. */
     private static final ByteBuffer NO_RECORD = ByteBuffer.allocate(0);
 
+    /**
+     * An overwrite in place takes no memory, but counts with this fraction of its size, so that a flush also bounds the
+     * log that a restart replays. Slot records, which every Redis write overwrites, do not count.
+     */
+    private static final int OVERWRITE_DIVISOR = 4;
+
     private final long seed;
     private final ArenaHashTable idempotencyRecords;
     private ArenaHashTable keys;
@@ -39,7 +45,7 @@ final class MemTable {
         this.idempotencyRecords = new ArenaHashTable(seed);
     }
 
-    private ArenaHashTable of(Space space) {
+    ArenaHashTable of(Space space) {
         return switch (space) {
             case KEYS -> keys;
             case PAGES -> pages;
@@ -56,7 +62,7 @@ final class MemTable {
         return lookup(state);
     }
 
-    private static Lookup lookup(ByteBuffer state) {
+    static Lookup lookup(ByteBuffer state) {
         return state.hasRemaining()
                 ? new Lookup.Found(RecordCodecV1.read(new ByteReader(state)))
                 : Lookup.Absent.ABSENT;
@@ -66,9 +72,12 @@ final class MemTable {
     void put(Space space, Bytes key, Record record, ByteWriter writer, long sizeBytes) {
         writer.clear();
         RecordCodecV1.write(writer, record);
-        boolean hasGrown = of(space).put(key, writer.asBuffer());
-        // A slot record is overwritten by every Redis write, and counting it each time would cause needless flushes.
-        bytes += hasGrown || space.isClientData() || !IdempotencyIds.isSlotId(key) ? sizeBytes : 0;
+        int added = of(space).put(key, writer.asBuffer());
+        if (added > 0) {
+            bytes += Math.max(added, sizeBytes);
+        } else if (space.isClientData() || !IdempotencyIds.isSlotId(key)) {
+            bytes += sizeBytes / OVERWRITE_DIVISOR;
+        }
     }
 
     void remove(Space space, Bytes key, long sizeBytes) {
@@ -133,7 +142,7 @@ final class MemTable {
         return cleared.isEmpty() && keys.size() == 0 && pages.size() == 0 && idempotencyRecords.size() == 0;
     }
 
-    /** An estimate; a key is counted again each time it changes. */
+    /** An upper estimate of the memory in use. */
     long bytes() {
         return bytes;
     }

@@ -1,6 +1,5 @@
 package io.quorate.server.log.block;
 
-import io.quorate.api.Bytes;
 import io.quorate.server.log.disk.SegmentFile;
 import java.nio.ByteBuffer;
 
@@ -28,7 +27,7 @@ public final class BlockBuffer {
         return bytes.remaining() >= BlockFormatV1.FRAME_BYTES + recordBytes;
     }
 
-    public void add(Bytes record) {
+    public void add(ByteBuffer record) {
         BlockFormatV1.writeRecord(record, bytes);
         recordCount++;
     }

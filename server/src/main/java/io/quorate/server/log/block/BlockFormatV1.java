@@ -85,9 +85,9 @@ public final class BlockFormatV1 {
         return BlockPrefix.checksum(source, offset + HEADER_BYTES, header.payloadBytes()) == header.payloadChecksum();
     }
 
-    static void writeRecord(Bytes record, ByteBuffer payload) {
-        payload.putInt(record.length());
-        record.putTo(payload);
+    static void writeRecord(ByteBuffer record, ByteBuffer payload) {
+        payload.putInt(record.remaining());
+        payload.put(record.duplicate());
     }
 
     /** Passes the records of a valid block to the visitor, in order. */

@@ -100,21 +100,23 @@ final class DatabaseStore implements KeyValueStore {
                 }
                 ReplicaState next = replicas.nextState(current, meta);
                 KeyRanges deleted = dataKeys(next, Space.KEYS, cleared).union(dataKeys(next, Space.PAGES, cleared));
+                batch.deleteKeys(deleted);
+                KeyRanges dropped = KeyRanges.NONE;
+                long earliestExpiry = Record.NEVER;
                 for (StoredChange change : changes) {
-                    if (change.dropsCollection()) {
-                        deleted = drop(batch, next, change.key(), deleted);
-                    }
+                    dropped = change.dropsCollection() ? drop(batch, next, change.key(), dropped) : dropped;
+                    add(batch, next, change);
+                    earliestExpiry = Math.min(
+                            earliestExpiry,
+                            change.record().map(Record::expiresMillis).orElse(Record.NEVER));
                 }
-                deleted.ranges()
-                        .forEach(range -> batch.deleteKeys(
-                                range.start().toArray(),
-                                range.end().orElseThrow().toArray()));
-                changes.forEach(change -> add(batch, next, change));
+                batch.deleteKeys(dropped);
+                deleted = deleted.union(dropped);
                 replicas.change(batch, current, next);
                 if (!deleted.isEmpty()) {
                     uncompacted.accumulateAndGet(deleted, DatabaseStore::cover);
                 }
-                expiries.written(current, next, changes);
+                expiries.written(current, next, changes.size(), earliestExpiry);
             }
         }
     }

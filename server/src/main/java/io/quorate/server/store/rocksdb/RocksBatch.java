@@ -1,6 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.api.Record;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.wire.RecordCodecV1;
@@ -41,9 +42,13 @@ final class RocksBatch implements AutoCloseable {
                 DataKeys.of(partition, DataKeys.generation(at.space(), keyGeneration), at.key()));
     }
 
-    /** Deletes the client keys between two {@link DataKeys}; see {@link #deleteRecord}. */
-    void deleteKeys(byte[] begin, byte[] end) {
-        deleteRange(RocksFamily.DATA, begin, end);
+    /** Deletes the client keys in ranges of {@link DataKeys}, which have ends; see {@link #deleteRecord}. */
+    void deleteKeys(KeyRanges keys) {
+        keys.ranges()
+                .forEach(range -> deleteRange(
+                        RocksFamily.DATA,
+                        range.start().toArray(),
+                        range.end().orElseThrow().toArray()));
     }
 
     void deleteGeneration(int partition, int keyGeneration) {
@@ -51,7 +56,7 @@ final class RocksBatch implements AutoCloseable {
             deleteRange(family, DataKeys.begin(partition, keyGeneration), DataKeys.end(partition, keyGeneration));
         }
         int pages = DataKeys.generation(Space.PAGES, keyGeneration);
-        deleteKeys(DataKeys.begin(partition, pages), DataKeys.end(partition, pages));
+        deleteRange(RocksFamily.DATA, DataKeys.begin(partition, pages), DataKeys.end(partition, pages));
     }
 
     private void deleteRange(RocksFamily family, byte[] begin, byte[] end) {

@@ -4,7 +4,6 @@ import io.quorate.api.Record;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
-import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.SpaceKey;
 import java.util.ArrayList;
@@ -51,15 +50,11 @@ final class RocksExpiries {
     }
 
     /** Removes stale entries faster than batches create them. Runs after each batch, because only leaders search. */
-    void written(@Nullable ReplicaState before, ReplicaState state, List<StoredChange> changes) {
-        long earliest = before == null ? Long.MIN_VALUE : headMillis(before);
-        for (StoredChange change : changes) {
-            earliest = Math.min(
-                    earliest, change.record().map(Record::expiresMillis).orElse(Record.NEVER));
-        }
+    void written(@Nullable ReplicaState before, ReplicaState state, int changes, long earliestExpiry) {
+        long earliest = before == null ? Long.MIN_VALUE : Math.min(headMillis(before), earliestExpiry);
         heads.put(state.meta().partition(), new Head(state, earliest));
         try {
-            find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes.size() + MIN_PURGED);
+            find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
         } catch (DamagedException found) {
             LOG.debug("Skipping the expiry index cleanup of damaged partition {}", found.partition());
         }

@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.port.KeyValueStore;
@@ -21,6 +20,7 @@ import io.quorate.server.store.rocksdb.RocksStore;
 import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -239,7 +239,7 @@ final class WorkerDisk {
         return lastSequence;
     }
 
-    long append(Bytes record) {
+    long append(ByteBuffer record) {
         return log.append(record);
     }
 

@@ -271,7 +271,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private void persist(Effect.Persist persist) {
         writer.clear();
         LogRecordCodecV1.write(writer, persist.record());
-        long sequence = disk.append(writer.toBytes());
+        long sequence = disk.append(writer.asBuffer());
         if (sequence != persist.sequence()) {
             throw new IllegalStateException(
                     "The log assigned sequence number " + sequence + ", but the core expected " + persist.sequence());

@@ -70,12 +70,12 @@ class BlockFormatV1Test {
     void aReusedBufferContainsNoStaleBytes() {
         BlockBuffer buffer = new BlockBuffer(8_192);
         buffer.reset(1);
-        buffer.add(LogHarness.record(1, 8_000));
+        buffer.add(LogHarness.record(1, 8_000).asBuffer());
         ByteBuffer first = buffer.seal(1, 2, 3, 2);
         assertThat(first.remaining()).isEqualTo(8_192);
         buffer.reset(1_000);
-        buffer.add(Bytes.utf8("hello"));
-        buffer.add(Bytes.utf8("!!"));
+        buffer.add(Bytes.utf8("hello").asBuffer());
+        buffer.add(Bytes.utf8("!!").asBuffer());
 
         assertThat(buffer.seal(7, 0x1122334455667788L, 42, 41)).isEqualTo(sampleBlock());
     }
@@ -83,8 +83,8 @@ class BlockFormatV1Test {
     private static ByteBuffer sampleBlock() {
         BlockBuffer buffer = new BlockBuffer(4_096);
         buffer.reset(1_000);
-        buffer.add(Bytes.utf8("hello"));
-        buffer.add(Bytes.utf8("!!"));
+        buffer.add(Bytes.utf8("hello").asBuffer());
+        buffer.add(Bytes.utf8("!!").asBuffer());
         return buffer.seal(7, 0x1122334455667788L, 42, 41);
     }
 
