@@ -7,6 +7,8 @@ module quorate.api {
     requires static org.jspecify;
 
     exports io.quorate.api;
+    exports io.quorate.api.json to
+            quorate.client;
     exports io.quorate.api.pem to
             quorate.client;
 }

@@ -1,7 +1,6 @@
 package io.quorate.client.protocol;
 
 import io.quorate.api.Consistency;
-import io.quorate.api.ElementJson;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
@@ -10,6 +9,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.api.json.ElementJson;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListedKey;

@@ -2,8 +2,8 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
-import io.quorate.api.ElementJson;
 import io.quorate.api.Problem;
+import io.quorate.api.json.ElementJson;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.Output;

@@ -1,9 +1,9 @@
 package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ElementJson;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.api.json.ElementJson;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.transfer.Elements;
 import io.quorate.core.redis.transfer.TransferCommands;

@@ -1,7 +1,9 @@
-package io.quorate.api;
+package io.quorate.api.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import java.util.List;
 import java.util.Map;

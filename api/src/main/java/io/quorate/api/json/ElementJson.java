@@ -1,5 +1,7 @@
-package io.quorate.api;
+package io.quorate.api.json;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
