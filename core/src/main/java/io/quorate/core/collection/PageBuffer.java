@@ -54,18 +54,26 @@ final class PageBuffer {
     Page read(long number) {
         Page page = tryRead(number);
         if (page == null) {
-            throw new PageUnavailable();
+            throw unavailable();
         }
         return page;
     }
 
     void admit(long items) {
         if (!source.admit(type, items)) {
-            throw new PageUnavailable();
+            throw unavailable();
         }
     }
 
+    PageUnavailable unavailable() {
+        return new PageUnavailable(source.isOverLimit());
+    }
+
     long add(Page page) {
+        source.countNew(page.bytes());
+        if (source.isOverLimit()) {
+            throw unavailable();
+        }
         write(nextNumber, page);
         return nextNumber++;
     }

@@ -13,4 +13,12 @@ public interface PageSource {
     default boolean admit(CollectionType type, long items) {
         return true;
     }
+
+    /** Counts the bytes of a page that is about to be created. */
+    default void countNew(int bytes) {}
+
+    /** Whether the caller has read or created too much. */
+    default boolean isOverLimit() {
+        return false;
+    }
 }

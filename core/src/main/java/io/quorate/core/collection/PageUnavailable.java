@@ -4,12 +4,16 @@ import java.util.function.Consumer;
 
 /**
  * Unwinds a command that needs more than its {@link PageSource} supplies. The source knows why. A tree operation that
- * throws it has changed nothing.
+ * throws it has changed nothing, unless the command is over a limit.
  */
 public final class PageUnavailable extends RuntimeException {
 
-    PageUnavailable() {
+    private final boolean isOverLimit;
+
+    /** @param isOverLimit whether the command is refused, so that finding its other pages is pointless */
+    PageUnavailable(boolean isOverLimit) {
         super(null, null, false, false);
+        this.isOverLimit = isOverLimit;
     }
 
     /**
@@ -23,6 +27,9 @@ public final class PageUnavailable extends RuntimeException {
                 action.accept(element);
             } catch (PageUnavailable missed) {
                 unavailable = missed;
+                if (missed.isOverLimit) {
+                    break;
+                }
             }
         }
         if (unavailable != null) {

@@ -105,7 +105,7 @@ public final class Tree {
         Objects.checkFromToIndex(from, to, size);
         List<Item> items = new ArrayList<>();
         if (from < to && !collect(root, from, to, items)) {
-            throw new PageUnavailable();
+            throw pages.unavailable();
         }
         return items;
     }
@@ -284,7 +284,7 @@ public final class Tree {
             return;
         }
         if (!readForRemoval(root, from, to)) {
-            throw new PageUnavailable();
+            throw pages.unavailable();
         }
         removeRead(from, to);
     }

@@ -56,6 +56,11 @@ public final class Budget {
         }
     }
 
+    void exceedChanges(boolean changesPages) {
+        exceed("a command, transaction or script can write at most " + MAX_CHANGED_BYTES + " bytes"
+                + (changesPages ? ": change fewer elements at a time, or use DEL" : ""));
+    }
+
     /** Stops the unit. The first reason is reported. */
     public void exceed(String reason) {
         if (exceeded == null) {

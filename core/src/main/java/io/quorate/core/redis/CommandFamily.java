@@ -30,6 +30,10 @@ public enum CommandFamily {
         return this != CONNECTION && this != SERVER && this != PUBSUB && this != OTHER;
     }
 
+    public boolean usesCollections() {
+        return this == HASH || this == LIST || this == SET || this == ZSET || this == STREAM;
+    }
+
     /** The name in metrics and in COMMAND DOCS. */
     public String label() {
         return label;

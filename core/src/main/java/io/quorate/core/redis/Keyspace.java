@@ -433,8 +433,7 @@ public final class Keyspace {
     private void countChange(long bytes) {
         changedBytes += bytes;
         if (changedBytes() > Budget.MAX_CHANGED_BYTES) {
-            budget.exceed("a command, transaction or script can write at most " + Budget.MAX_CHANGED_BYTES + " bytes"
-                    + (collectionPages.changedBytes() > 0 ? ": change fewer elements at a time, or use DEL" : ""));
+            budget.exceedChanges(collectionPages.changedBytes() > 0);
         }
     }
 }

@@ -29,6 +29,7 @@ public final class PageOverlay implements PageSource {
     private long elements;
     private long touchedBytes;
     private long changedBytes;
+    private long newBytes;
     private boolean hasMissed;
 
     PageOverlay(PartitionView partition, Budget budget) {
@@ -61,6 +62,20 @@ public final class PageOverlay implements PageSource {
                     + type.pagingCommand());
         }
         return !budget.isExceeded();
+    }
+
+    /** Stops a large command before it has built pages that it could not write. Later commands may free some. */
+    @Override
+    public void countNew(int bytes) {
+        newBytes += bytes;
+        if (newBytes > 2 * Budget.MAX_CHANGED_BYTES) {
+            budget.exceedChanges(true);
+        }
+    }
+
+    @Override
+    public boolean isOverLimit() {
+        return budget.isExceeded();
     }
 
     void write(Bytes id, Bytes pageKey, Bytes content) {

@@ -37,6 +37,7 @@ class RunsTest {
     private final ScenarioScript script = new ScenarioScript(cluster);
     private final List<Long> scriptRuns = new ArrayList<>();
     private long requestId = 1_000;
+    private int database;
 
     /** A script that uses its whole budget. */
     private final class Endless implements ScriptEngine.Program, RedisEnvironment {
@@ -257,6 +258,33 @@ class RunsTest {
     }
 
     @Test
+    void collectionCommandsWaitTheirTurnWhileTheWorkerIsBusy() {
+        send("EVALSHA endless 0");
+        run("settle");
+        send("HINCRBY h n 7");
+        send("SET s 1");
+        run("settle", "wait 50ms", "settle");
+
+        assertThat(changes("w1"))
+                .flatMap(change ->
+                        change.clientKey().stream().map(Bytes::toString).toList())
+                .containsExactly("s", "h");
+    }
+
+    @Test
+    void aDatabaseIsMarkedAgainAfterItsMarkerWasDeleted() {
+        database = 1;
+        call("SET a 1", "SET b 1", "SET c 1");
+        database = 0;
+        assertThat(call("DEL {redis:1}")).containsExactly("1");
+        database = 1;
+        call("SET d 1");
+
+        database = 0;
+        assertThat(call("EXISTS {redis:1}")).containsExactly("1");
+    }
+
+    @Test
     void theNextLeaderAnnouncesAnExpiredKey() {
         send(List.of(new KeyspaceEvents("xE", 1).toUnit()));
         run("settle");
@@ -327,7 +355,7 @@ class RunsTest {
         List<RunRequest.Script> scripts =
                 first.equals("EVALSHA") ? List.of(new RunRequest.Script(endless, Optional.of(endless))) : List.of();
         var request = new RunRequest(
-                0, 1, 0, 1 << 20, !first.endsWith("GET"), units, scripts, Optional.empty(), Optional.empty());
+                0, 1, database, 1 << 20, !first.endsWith("GET"), units, scripts, Optional.empty(), Optional.empty());
         Now now = cluster.now();
         cluster.worker("w3")
                 .act(core -> core.request(

@@ -220,7 +220,12 @@ final class Runs {
     }
 
     private static boolean mayBeLong(RunRequest request) {
-        return !request.scripts().isEmpty() || request.units().stream().anyMatch(Unit::isTransaction);
+        return !request.scripts().isEmpty()
+                || request.units().stream()
+                        .anyMatch(unit -> unit.isTransaction()
+                                || LeaderCommands.find(unit.commands().getFirst())
+                                        .filter(spec -> spec.family().usesCollections())
+                                        .isPresent());
     }
 
     private void evaluate(PendingRun run) {

@@ -116,4 +116,13 @@ class CollectionCommandsTest {
         assertThat(scanned).containsExactlyInAnyOrderElementsOf(members);
         assertThat(popped).containsExactlyInAnyOrderElementsOf(members).isNotEqualTo(scanned);
     }
+
+    @Test
+    void anOversizedCommandStopsBeforeItHasBuiltAllItsPages() {
+        int members = 100_000;
+        String line = IntStream.range(0, members).mapToObj("%0100d"::formatted).collect(Collectors.joining(" "));
+
+        assertThat(redis.call("SADD big " + line)).contains("can write at most", "change fewer elements");
+        assertThat(redis.changedPages()).isZero();
+    }
 }

@@ -64,6 +64,10 @@ public final class CommandFixture {
                 .run(Unit.of(command)));
     }
 
+    public int changedPages() {
+        return keyspace.collectionPages().changes();
+    }
+
     /** Returns the events since the last call, each with its key. */
     public List<String> events() {
         List<String> events = keyspace.publications().stream()
