@@ -80,7 +80,8 @@ public final class PeersCommand extends ClusterCommand {
             names = "--load",
             paramLabel = "LOAD,…",
             split = ",",
-            description = "The workloads to run, from put:64, put:512, get:64. Default: all.")
+            description =
+                    "The workloads to run, from put:64, put:512, get:64, put:64x16, get:64x16, put:16. Default: all.")
     private List<String> loads = new ArrayList<>();
 
     @Option(

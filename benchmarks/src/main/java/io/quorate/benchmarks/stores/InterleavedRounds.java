@@ -49,7 +49,7 @@ public final class InterleavedRounds {
 
     private Measurement measure(Series one, int round, Timing timing) {
         Store store = stores.of(one.subject());
-        LoadGenerator generator = store.generator(one.subject());
+        LoadGenerator generator = stores.generator(one.subject());
         ResourceUsage usage = new ResourceUsage(store.processes());
         LoadResult result = generator.run(one.load(), timing, usage);
         long memoryBytes = usage.memoryBytes();

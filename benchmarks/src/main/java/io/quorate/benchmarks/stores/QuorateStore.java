@@ -208,7 +208,7 @@ public final class QuorateStore implements Store {
             case LEADER ->
                 generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
             case HTTP -> generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
-            case QUORATE, PROCESSES, TUNED, ETCD, REDIS -> generator;
+            default -> generator;
         };
     }
 

@@ -1,9 +1,13 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.FirstMinute;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.RedisCodec;
+import io.quorate.benchmarks.wire.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -19,6 +23,9 @@ import java.util.stream.IntStream;
 public final class Stores implements AutoCloseable {
     /** The default of {@code quorate up}. */
     static final int WORKERS = 4;
+
+    private static final int LARGE_VALUE_BYTES = 100_000;
+    private static final int LARGE_KEYS = 1_000;
 
     private static final Timing SLICE = new Timing(Duration.ZERO, Duration.ofSeconds(FirstMinute.SLICE_SECONDS), 0);
 
@@ -86,6 +93,20 @@ public final class Stores implements AutoCloseable {
     /** Returns the running store of a subject. */
     Store of(Subject subject) {
         return Objects.requireNonNull(running.get(subject.store()));
+    }
+
+    /** Returns the load generator of a subject whose store is running. */
+    LoadGenerator generator(Subject subject) {
+        LoadGenerator generator = of(subject).generator(subject);
+        return switch (subject) {
+            case REDIS_ASYNC ->
+                generator.withRouting(generator.routing(), _ -> new RedisCodec(workspace.content(), Wait.NOTHING));
+            case LARGE, REDIS_LARGE -> {
+                Content large = new Content(LARGE_VALUE_BYTES, workspace.keys());
+                yield generator.withOwnKeys(_ -> new RedisCodec(large, Wait.NOTHING), LARGE_KEYS);
+            }
+            default -> generator;
+        };
     }
 
     /** Returns the warm-up measurements of each Quorate configuration. */

@@ -10,7 +10,10 @@ public enum Subject {
     PROCESSES(StoreKind.PROCESSES, "Quorate, `up --processes`"),
     TUNED(StoreKind.TUNED, "Quorate, `up --processes`, default JVM inlining"),
     ETCD(StoreKind.ETCD, "etcd, any member"),
-    REDIS(StoreKind.REDIS, "Redis");
+    REDIS(StoreKind.REDIS, "Redis"),
+    REDIS_ASYNC(StoreKind.REDIS, "Redis, not waiting for replicas"),
+    LARGE(StoreKind.QUORATE, "Quorate, values of 100 KB"),
+    REDIS_LARGE(StoreKind.REDIS, "Redis, not waiting for replicas, values of 100 KB");
 
     private final StoreKind store;
     private final String title;
@@ -27,7 +30,7 @@ public enum Subject {
     /** The name on the command line. */
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The name in reports. */

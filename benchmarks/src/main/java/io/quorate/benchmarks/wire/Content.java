@@ -32,15 +32,27 @@ public final class Content {
 
     private final byte[] text;
     private final int restBytes;
+    private final int firstKey;
 
     /** @param valueBytes the size of every value, at least {@link #STAMP_BYTES} */
     public Content(int valueBytes) {
+        this(valueBytes, 0);
+    }
+
+    /** @param firstKey see {@link #firstKey()} */
+    public Content(int valueBytes, int firstKey) {
+        this.firstKey = firstKey;
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
         restBytes = valueBytes - STAMP_BYTES;
         text = new byte[(1 << OFFSET_BITS) + restBytes];
         for (int i = 0; i < text.length; i++) {
             text[i] = LETTERS[random.nextInt(LETTERS.length)];
         }
+    }
+
+    /** What the Redis protocol adds to the number of a key, so that values of several sizes can share a database. */
+    int firstKey() {
+        return firstKey;
     }
 
     public int valueBytes() {

@@ -97,7 +97,7 @@ public final class RedisCodec implements Codec {
     @Override
     public void get(ByteBuffer out, int key) {
         out.put(GET);
-        Content.key(out, key);
+        Content.key(out, content.firstKey() + key);
         out.put(LINE_END);
     }
 
@@ -105,7 +105,7 @@ public final class RedisCodec implements Codec {
     public void put(ByteBuffer out, int key, long stamp) {
         switch (write) {
             case SET -> {
-                Content.key(out.put(SET), key);
+                Content.key(out.put(SET), content.firstKey() + key);
                 content.value(out.put(valueLength), stamp);
                 out.put(LINE_END);
             }
