@@ -31,7 +31,7 @@ public final class CountScan implements PartitionScans {
     public CountScan(int partitions, Bytes prefix, ScanDetail detail) {
         this.prefix = prefix;
         this.detail = detail;
-        for (int partition = 0; partition < partitions; partition++) {
+        for (int partition : PartitionScans.partitionsWith(prefix, partitions)) {
             pending.addLast(new Step(partition, Bytes.EMPTY));
         }
     }

@@ -75,17 +75,18 @@ public final class MergedScan implements PartitionScans {
      * @param detail anything but {@link ScanDetail#COUNT}
      */
     public MergedScan(int partitions, Bytes prefix, Bytes from, int limit, ScanDetail detail) {
+        int[] asked = PartitionScans.partitionsWith(prefix, partitions);
         this.prefix = prefix;
         this.limit = limit;
         this.detail = detail;
-        this.requestLimit = Math.clamp(MIN_REQUEST_LIMIT + 3L * limit / (2L * partitions), 1, limit);
-        this.requestBytes = Math.clamp(MAX_BUFFERED_BYTES / partitions, MIN_REQUEST_BYTES, ScanRequest.MAX_BYTES);
+        this.requestLimit = Math.clamp(MIN_REQUEST_LIMIT + 3L * limit / (2L * asked.length), 1, limit);
+        this.requestBytes = Math.clamp(MAX_BUFFERED_BYTES / asked.length, MIN_REQUEST_BYTES, ScanRequest.MAX_BYTES);
         this.cursors = new Cursor[partitions];
-        for (int partition = 0; partition < partitions; partition++) {
+        for (int partition : asked) {
             cursors[partition] = new Cursor(partition, from);
             pending.addLast(cursors[partition]);
         }
-        this.unknown = partitions;
+        this.unknown = asked.length;
     }
 
     @Override

@@ -1,11 +1,21 @@
 package io.quorate.core.scan;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** Combines scans of single partitions into one result. Not thread-safe. */
 public interface PartitionScans {
+    /** Returns the partitions that can have keys with the prefix: only one if it has a whole hash tag. */
+    static int[] partitionsWith(Bytes prefix, int partitions) {
+        OptionalInt only = new Partitioning(partitions).ofAll(prefix);
+        return (only.isPresent() ? only.stream() : IntStream.range(0, partitions)).toArray();
+    }
+
     /** Returns the requests to send now. Pass each reply to {@link #onReply}. */
     List<ScanRequest> nextRequests();
 

@@ -24,6 +24,7 @@ import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.FrozenTable;
+import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.ArrayList;
@@ -408,12 +409,12 @@ public final class WorkerCore {
         return reports.stalled();
     }
 
-    /** Returns the unflushed changes to the keys with the prefix, by partition. */
-    public Map<Integer, MemoryRange> ranges(Bytes prefix) {
+    /** Returns the unflushed changes that a listing needs, by partition; see {@link KeyTable#range}. */
+    public Map<Integer, MemoryRange> ranges(Bytes prefix, Bytes from, int limit) {
         Map<Integer, MemoryRange> known = new TreeMap<>();
         replicas.all()
                 .forEach(replica ->
-                        known.put(replica.partition, replica.replica().table().range(prefix)));
+                        known.put(replica.partition, replica.replica().table().range(prefix, from, limit)));
         return known;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
@@ -74,7 +75,7 @@ final class MergedScanTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void consecutivePagesReturnAllKeysInOrder(long seed) {
         Random random = new Random(seed);
-        spread(1 + random.nextInt(40), 700, random);
+        spread(1 << random.nextInt(6), 700, random);
         String prefix = List.of("", "k", "k001", "x").get(random.nextInt(4));
         int limit = 1 + random.nextInt(300);
         List<Bytes> found = new ArrayList<>();
@@ -100,10 +101,24 @@ final class MergedScanTest {
     }
 
     @Test
+    void aPrefixWithAWholeHashTagAsksOnePartition() {
+        Bytes prefix = Bytes.utf8("{user}:");
+        int partition = new Partitioning(64).of(Bytes.utf8("{user}:1"));
+
+        assertThat(new MergedScan(64, prefix, Bytes.EMPTY, 10, ScanDetail.KEYS).nextRequests())
+                .map(ScanRequest::partition)
+                .containsExactly(partition);
+        assertThat(new CountScan(64, prefix).nextRequests())
+                .map(ScanRequest::partition)
+                .containsExactly(partition);
+        assertThat(new CountScan(64, Bytes.utf8("{user")).nextRequests()).hasSize(MergedScan.MAX_IN_FLIGHT);
+    }
+
+    @Test
     void aPageEndsAtItsByteLimit() {
         valueBytes = 1 << 20;
-        spread(3, 20, new Random(1));
-        MergedScan scan = new MergedScan(3, Bytes.EMPTY, Bytes.EMPTY, 1_000, ScanDetail.VALUES);
+        spread(4, 20, new Random(1));
+        MergedScan scan = new MergedScan(4, Bytes.EMPTY, Bytes.EMPTY, 1_000, ScanDetail.VALUES);
 
         run(scan, new Random(1));
 
@@ -114,12 +129,12 @@ final class MergedScanTest {
     @Test
     void bufferingOfLargeValuesIsLimited() {
         valueBytes = 1 << 20;
-        spread(40, 60, new Random(2));
+        spread(64, 60, new Random(2));
         List<Bytes> found = new ArrayList<>();
         Optional<Bytes> from = Optional.of(Bytes.EMPTY);
         int pages = 0;
         while (from.isPresent()) {
-            MergedScan scan = new MergedScan(40, Bytes.EMPTY, from.get(), 100, ScanDetail.VALUES);
+            MergedScan scan = new MergedScan(64, Bytes.EMPTY, from.get(), 100, ScanDetail.VALUES);
             run(scan, new Random(3));
             scan.records().forEach(each -> found.add(each.key()));
             from = scan.next();
@@ -151,8 +166,8 @@ final class MergedScanTest {
 
     @Test
     void noRequestIsMadeAfterAFailure() {
-        spread(40, 10, new Random(1));
-        CountScan scan = new CountScan(40, Bytes.EMPTY);
+        spread(64, 10, new Random(1));
+        CountScan scan = new CountScan(64, Bytes.EMPTY);
         scan.nextRequests();
         scan.onReply(3, new ScanOutcome.NotServed(Problem.NO_QUORUM, "no quorum"));
 

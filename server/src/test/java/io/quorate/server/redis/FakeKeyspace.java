@@ -346,7 +346,7 @@ final class FakeKeyspace implements WorkerService {
             return;
         }
         ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter())
-                .range(request.prefix())
+                .range(request.prefix(), request.from(), request.limit())
                 .page(
                         request,
                         (from, limit) -> records.tailMap(from, true).entrySet().stream()

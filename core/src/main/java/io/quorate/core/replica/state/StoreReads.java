@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** A replica's in-flight loads and scans. */
 public final class StoreReads {
     /**
-     * A scan copies its range from the active memtable. A larger table is frozen first, so that the pool does the work.
+     * A scan sorts the active memtable. A larger table is frozen first, so that the pool does the work.
      */
     private static final int MAX_ACTIVE_KEYS = 4_096;
 
@@ -61,7 +61,10 @@ public final class StoreReads {
         scans.put(load, new Scan(onScanned, onDropped));
         replica.store().loadIssued(load);
         context.emit(new Effect.Scan(
-                replica.partition, load, request, replica.table().range(request.prefix())));
+                replica.partition,
+                load,
+                request,
+                replica.table().range(request.prefix(), request.from(), request.limit())));
     }
 
     public void scanned(long load, ScannedPage page) {

@@ -6,10 +6,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +63,9 @@ final class ArenaHashTable {
 
     private int size;
 
+    /** The result of {@link #sorted}, which consecutive pages of a scan reuse. */
+    private volatile long @Nullable [] sorted;
+
     /** @param seed for the hashes */
     ArenaHashTable(long seed) {
         this.seed = seed;
@@ -86,6 +88,9 @@ final class ArenaHashTable {
             int room = state.remaining() + (isNew ? 0 : state.remaining() / SPARE_DIVISOR);
             added = HEADER_BYTES + key.length() + room;
             size += isNew ? 1 : 0;
+            if (sorted != null) {
+                sorted = null;
+            }
             slots[slot] = (hash & ~ADDRESS_MASK) | (allocate(added) + 1);
             byte[] chunk = chunkOf(slots[slot]);
             int position = position(slots[slot]);
@@ -118,16 +123,36 @@ final class ArenaHashTable {
         }
     }
 
-    /** Returns a handle for each key, in the order of the keys. It is valid until the next {@link #put}. */
-    List<Long> sorted() {
-        List<Long> handles = new ArrayList<>(size);
-        for (long word : slots) {
-            if (word != 0) {
-                handles.add(word);
+    /** Returns a handle for each key, in the order of the keys. The array is shared, and valid until the next {@link #put}. */
+    long[] sorted() {
+        long[] handles = sorted;
+        if (handles == null) {
+            handles = Arrays.stream(slots)
+                    .filter(word -> word != 0)
+                    .boxed()
+                    .sorted(this::compareKeys)
+                    .mapToLong(Long::longValue)
+                    .toArray();
+            sorted = handles;
+        }
+        return handles;
+    }
+
+    /** Visits the keys from {@code from} on in ascending order, while the visitor returns true. */
+    void forEachFrom(Bytes from, BiPredicate<Bytes, ByteBuffer> visitor) {
+        long[] handles = sorted();
+        int low = 0;
+        for (int high = handles.length; low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (key(handles[middle]).compareTo(from) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        handles.sort(this::compareKeys);
-        return handles;
+        while (low < handles.length && visitor.test(key(handles[low]), state(handles[low]))) {
+            low++;
+        }
     }
 
     private int compareKeys(long one, long other) {

@@ -222,9 +222,9 @@ public final class KeyTable {
         return active.size(Space.KEYS);
     }
 
-    /** Returns the unflushed changes to the keys with the prefix. */
-    public MemoryRange range(Bytes prefix) {
-        return new MemoryRange(
-                logTimeMillis, active.startingWith(prefix), List.copyOf(frozen).reversed(), initialFlush != null);
+    /** Returns the unflushed changes that a scan needs for {@code limit} keys with the prefix, from {@code from} on. */
+    public MemoryRange range(Bytes prefix, Bytes from, int limit) {
+        MemTable copy = active.copy(prefix, from.compareTo(prefix) > 0 ? from : prefix, limit, logTimeMillis);
+        return new MemoryRange(logTimeMillis, copy, List.copyOf(frozen).reversed(), initialFlush != null);
     }
 }

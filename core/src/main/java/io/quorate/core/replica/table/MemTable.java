@@ -10,8 +10,8 @@ import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
 import java.nio.ByteBuffer;
-import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,34 +99,44 @@ final class MemTable {
         return cleared;
     }
 
-    /** Visits the matching keys in no particular order. */
-    void forEach(Space space, Predicate<Bytes> wanted, BiConsumer<Bytes, Lookup> action) {
-        of(space).forEach((key, state) -> {
-            if (wanted.test(key)) {
-                action.accept(key, lookup(state));
+    /** Returns the first {@code limit} clients' keys with the prefix, from {@code from} on. */
+    NavigableMap<Bytes, Lookup> keysFrom(Bytes prefix, Bytes from, int limit) {
+        NavigableMap<Bytes, Lookup> found = new TreeMap<>();
+        keys.forEachFrom(from, (key, state) -> {
+            if (key.startsWith(prefix)) {
+                found.put(key, lookup(state));
             }
+            return key.startsWith(prefix) && found.size() < limit;
         });
+        return found;
     }
 
-    /** A copy with the clients' keys that begin with the prefix. */
-    MemTable startingWith(Bytes prefix) {
+    /** Returns a copy of the clients' keys with the prefix, from {@code from} until more than {@code limit} are visible. */
+    MemTable copy(Bytes prefix, Bytes from, int limit, long logTimeMillis) {
         MemTable copy = new MemTable(seed);
         copy.cleared = cleared;
-        copy.keys = copyOf(keys, key -> key.startsWith(prefix));
+        int[] visible = {0};
+        keys.forEachFrom(from, (key, state) -> {
+            if (key.startsWith(prefix)) {
+                copy.keys.put(key, state);
+                visible[0] += lookup(state) instanceof Lookup.Found(Record record) && !record.expiredAt(logTimeMillis)
+                        ? 1
+                        : 0;
+            }
+            return key.startsWith(prefix) && visible[0] <= limit;
+        });
         return copy;
     }
 
     private ArenaHashTable without(ArenaHashTable table, KeyRanges ranges) {
-        return ranges.equals(KeyRanges.ALL) ? new ArenaHashTable(seed) : copyOf(table, key -> !ranges.contains(key));
-    }
-
-    private ArenaHashTable copyOf(ArenaHashTable table, Predicate<Bytes> wanted) {
         ArenaHashTable copy = new ArenaHashTable(seed);
-        table.forEach((key, state) -> {
-            if (wanted.test(key)) {
-                copy.put(key, state);
-            }
-        });
+        if (!ranges.equals(KeyRanges.ALL)) {
+            table.forEach((key, state) -> {
+                if (!ranges.contains(key)) {
+                    copy.put(key, state);
+                }
+            });
+        }
         return copy;
     }
 

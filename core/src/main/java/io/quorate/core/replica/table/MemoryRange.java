@@ -4,12 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.log.KeyRanges;
-import io.quorate.core.log.Space;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,7 @@ public final class MemoryRange {
     private final KeyRanges hidden;
 
     /**
-     * @param active the active table's keys with the prefix
+     * @param active a copy of the active table's keys in the range
      * @param frozen the unflushed tables, oldest first
      * @param hidesStore whether the store still holds a dropped replica's state
      */
@@ -50,27 +51,41 @@ public final class MemoryRange {
                 .reduce(hidesStore ? KeyRanges.ALL : KeyRanges.NONE, KeyRanges::union);
     }
 
-    /** Reads a page. The range must cover the request's prefix. */
+    /** Reads a page, by merging a chunk of each source at a time. The range must cover the request. */
     public ScannedPage page(ScanRequest request, Stored stored) {
-        NavigableMap<Bytes, Lookup> memory = memory(request);
         PageBuilder page = new PageBuilder(request, logTimeMillis);
-        Bytes from = request.start();
-        boolean last = false;
-        while (!last) {
+        int chunkKeys = Math.min(MAX_CHUNK, request.limit() + 1);
+        for (Bytes from = request.start(); ; ) {
+            NavigableMap<Bytes, Lookup> merged = new TreeMap<>();
+            // The last keys of the chunks whose sources may have more.
+            NavigableSet<Bytes> ends = new TreeSet<>();
             List<KeyedRecord> chunk = hidden.skip(from)
-                    .map(start -> stored.recordsFrom(start, Math.min(MAX_CHUNK, request.limit() + 1)))
+                    .map(start -> stored.recordsFrom(start, chunkKeys))
                     .orElse(List.of());
-            last = chunk.isEmpty() || !isWanted(request, chunk.getLast().key());
-            Map<Bytes, Lookup> merged = last
-                    ? memory.tailMap(from, true)
-                    : memory.subMap(from, true, chunk.getLast().key(), true);
-            Optional<Bytes> next = fill(page, overlay(request, chunk, merged));
-            if (next.isPresent()) {
+            for (KeyedRecord each : chunk) {
+                if (each.key().startsWith(request.prefix()) && !hidden.contains(each.key())) {
+                    merged.put(each.key(), new Lookup.Found(each.record()));
+                }
+            }
+            if (!chunk.isEmpty() && chunk.getLast().key().startsWith(request.prefix())) {
+                ends.add(chunk.getLast().key());
+            }
+            for (MemTable memTable : memTables) {
+                NavigableMap<Bytes, Lookup> keys = memTable.keysFrom(request.prefix(), from, chunkKeys);
+                if (!memTable.cleared().isEmpty()) {
+                    merged.keySet().removeIf(memTable.cleared()::contains);
+                }
+                merged.putAll(keys);
+                if (keys.size() == chunkKeys) {
+                    ends.add(keys.lastKey());
+                }
+            }
+            Optional<Bytes> next = fill(page, ends.isEmpty() ? merged : merged.headMap(ends.first(), true));
+            if (next.isPresent() || ends.isEmpty()) {
                 return page.build(next);
             }
-            from = last ? from : chunk.getLast().key().successor();
+            from = ends.first().successor();
         }
-        return page.build(Optional.empty());
     }
 
     /** Adds keys to the page; returns the key where the next page begins, if this one has ended. */
@@ -82,29 +97,5 @@ public final class MemoryRange {
             page.examine(each.getKey(), each.getValue());
         }
         return Optional.empty();
-    }
-
-    private Map<Bytes, Lookup> overlay(ScanRequest request, List<KeyedRecord> chunk, Map<Bytes, Lookup> memory) {
-        Map<Bytes, Lookup> merged = new TreeMap<>();
-        for (KeyedRecord stored : chunk) {
-            if (isWanted(request, stored.key()) && !hidden.contains(stored.key())) {
-                merged.put(stored.key(), new Lookup.Found(stored.record()));
-            }
-        }
-        merged.putAll(memory);
-        return merged;
-    }
-
-    private NavigableMap<Bytes, Lookup> memory(ScanRequest request) {
-        NavigableMap<Bytes, Lookup> known = new TreeMap<>();
-        for (MemTable memTable : memTables) {
-            known.keySet().removeIf(memTable.cleared()::contains);
-            memTable.forEach(Space.KEYS, key -> isWanted(request, key), known::put);
-        }
-        return known;
-    }
-
-    private static boolean isWanted(ScanRequest request, Bytes key) {
-        return key.startsWith(request.prefix()) && key.compareTo(request.start()) >= 0;
     }
 }

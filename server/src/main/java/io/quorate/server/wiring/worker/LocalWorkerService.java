@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -175,7 +176,8 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public void keys(KeyQuery query, Consumer<KeyPage> callback) {
         loop.input(core -> {
-            var ranges = core.ranges(query.prefix());
+            var ranges = core.ranges(
+                    query.prefix(), query.after().map(Bytes::successor).orElse(Bytes.EMPTY), query.limit());
             store.read(stored -> {
                 KeyPage page = KeyListing.page(stored, ranges, query);
                 loop.post(_ -> callback.accept(page));
