@@ -34,7 +34,8 @@ final class RedisConnection {
 
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
 
-    private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing; nothing was taken");
+    /** Ends a blocked command, and is not sent: clients reconnect when a connection closes, but may give up on an error. */
+    private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
 
     /** What the connections of a worker share. */
     record Shared(
@@ -210,6 +211,10 @@ final class RedisConnection {
 
     private void writeReply(Pipeline.Completed completed) {
         if (!open) {
+            return;
+        }
+        if (completed.reply().equals(CLOSING)) {
+            shared.context().runOnContext(_ -> closeIfDone());
             return;
         }
         updatePermits();

@@ -226,8 +226,7 @@ class WorkerRedisTest {
             send(socket, "PING\r\nBLPOP q 0\r\nPING\r\n");
             Waiting.until(() -> server.blockedClients() == 1);
             var _ = server.close(Duration.ofMinutes(1));
-            assertThat(receiveAll(socket))
-                    .isEqualTo("+PONG\r\n-UNBLOCKED the connection is closing; nothing was taken\r\n");
+            assertThat(receiveAll(socket)).isEqualTo("+PONG\r\n");
         }
     }
 
