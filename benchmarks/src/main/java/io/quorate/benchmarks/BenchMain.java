@@ -7,6 +7,7 @@ import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
 import io.quorate.benchmarks.command.RedisCommand;
+import io.quorate.benchmarks.command.ScaleCommand;
 import io.quorate.benchmarks.command.SizeCommand;
 import io.quorate.benchmarks.command.UpkeepCommand;
 import io.quorate.benchmarks.load.LostWriteException;
@@ -30,7 +31,8 @@ import redis.clients.jedis.exceptions.JedisException;
             IdleCommand.class,
             RecoveryCommand.class,
             UpkeepCommand.class,
-            SizeCommand.class
+            SizeCommand.class,
+            ScaleCommand.class
         },
         description = {
             "Runs benchmarks. 'quorate bench micro' runs the JMH microbenchmarks.",

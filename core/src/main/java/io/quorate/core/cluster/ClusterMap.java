@@ -34,7 +34,7 @@ public record ClusterMap(
     public static final ClusterMap EMPTY = new ClusterMap(0, Optional.empty(), 0, 0, 0, Map.of(), Map.of());
 
     public ClusterMap {
-        routes = Collections.unmodifiableSortedMap(new TreeMap<>(routes));
+        routes = RouteTable.of(routes);
         workers = Collections.unmodifiableSortedMap(new TreeMap<>(workers));
         regions = Collections.unmodifiableSortedMap(new TreeMap<>(regions));
     }
@@ -54,9 +54,30 @@ public record ClusterMap(
         return new ClusterMap(version, cluster, partitions, replicas, writeQuorum, routes, workers, known);
     }
 
+    /** Returns a newer map, of which only the changed routes and workers are given. */
+    public ClusterMap updated(ClusterMap changes) {
+        Map<String, String> kept = new TreeMap<>(regions);
+        changes.workers.keySet().forEach(kept::remove);
+        return new ClusterMap(
+                changes.version,
+                changes.cluster,
+                changes.partitions,
+                changes.replicas,
+                changes.writeQuorum,
+                RouteTable.of(routes).with(changes.routes),
+                overlay(workers, changes.workers),
+                overlay(kept, changes.regions));
+    }
+
+    private static <K, V> Map<K, V> overlay(Map<K, V> older, Map<K, V> newer) {
+        Map<K, V> both = new TreeMap<>(older);
+        both.putAll(newer);
+        return both;
+    }
+
     /** Returns the partition's route, or empty if it has no configuration yet. */
     public Optional<PartitionRoute> route(int partition) {
-        return Optional.ofNullable(routes.get(partition));
+        return Optional.ofNullable(RouteTable.of(routes).at(partition));
     }
 
     /** Whether this map is newer, or has the same version and more regions. */

@@ -1,7 +1,6 @@
 package io.quorate.core.controller;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
@@ -17,8 +16,8 @@ public sealed interface ControllerEffect {
     /** Sends directives to a worker. They may be dropped if it is disconnected. */
     record SendDirectives(String worker, Message.Directives directives) implements ControllerEffect {}
 
-    /** Sends the partition map to workers. It may be dropped for disconnected ones. */
-    record SendMap(List<String> workers, ClusterMap map) implements ControllerEffect {
+    /** Sends the partition map, or its changes, to workers. It may be dropped for disconnected ones. */
+    record SendMap(List<String> workers, Message map) implements ControllerEffect {
         public SendMap {
             workers = List.copyOf(workers);
         }

@@ -1,26 +1,36 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.message.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Broadcasts the partition map when it changes, at a rate limited by its size. */
+/**
+ * Broadcasts the partition map when it changes, at a rate limited by its size. A worker gets the changes since the version
+ * that it last reported, so that a lost or reordered delta does no harm.
+ */
 final class MapSender {
-    /** The minimum interval between broadcasts; it grows by 1 ms per {@link #PARTITIONS_PER_MAP_MILLI}. */
+    /** The minimum interval between broadcasts; it grows with the routes sent, and with those that workers copy. */
     private static final long MIN_INTERVAL_MILLIS = 5;
 
-    private static final int PARTITIONS_PER_MAP_MILLI = 64;
+    private static final int ROUTES_PER_MILLI = 64;
+    private static final int PARTITIONS_PER_MILLI = 512;
 
     private final ClusterState state;
     private final Workers workers;
     private final MapCache cache;
+    private final MapHistory history = new MapHistory();
+    private int sentRoutes;
     private long sentVersion;
     private boolean sentRegions;
     private Optional<Long> sentNanos = Optional.empty();
@@ -39,14 +49,26 @@ final class MapSender {
         sentRegions = !cache.map().regions().isEmpty();
         sentVersion = state.mapVersion();
         sentNanos = Optional.of(now.monotonicNanos());
-        List<String> receivers = new ArrayList<>();
+        ClusterMap map = cache.map();
+        history.add(map);
+        // Grouped by the version on which their delta builds; 0 for the whole map.
+        Map<Long, List<String>> receivers = new TreeMap<>();
         for (WorkerTracker tracker : workers.all()) {
             if (tracker.link == Link.CONNECTED) {
                 tracker.mapSent(sentVersion, now);
-                receivers.add(tracker.id);
+                long since = state.level() >= FeatureLevel.V0_3 && history.covers(tracker.mapVersion)
+                        ? tracker.mapVersion
+                        : 0;
+                receivers.computeIfAbsent(since, _ -> new ArrayList<>()).add(tracker.id);
             }
         }
-        effects.accept(new ControllerEffect.SendMap(receivers, cache.map()));
+        sentRoutes = 0;
+        receivers.forEach((since, ids) -> {
+            ClusterMap sent = since == 0 ? map : history.changesSince(since);
+            sentRoutes = Math.max(sentRoutes, sent.routes().size());
+            effects.accept(new ControllerEffect.SendMap(
+                    ids, since == 0 ? new Message.MapChanged(map) : new Message.MapDelta(since, sent)));
+        });
     }
 
     /** Regions appear when the feature level rises, which does not change the map version. */
@@ -61,11 +83,14 @@ final class MapSender {
             return Optional.empty();
         }
         tracker.mapSent(state.mapVersion(), now);
+        history.add(cache.map());
         return Optional.of(cache.map());
     }
 
     private boolean intervalElapsed(Now now) {
-        long pause = MIN_INTERVAL_MILLIS + state.partitions().size() / PARTITIONS_PER_MAP_MILLI;
+        long pause = MIN_INTERVAL_MILLIS
+                + sentRoutes / ROUTES_PER_MILLI
+                + state.partitions().size() / PARTITIONS_PER_MILLI;
         return sentNanos.map(then -> now.hasElapsed(then, pause)).orElse(true);
     }
 }

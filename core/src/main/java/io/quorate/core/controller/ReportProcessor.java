@@ -17,8 +17,6 @@ import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** Updates the trackers from workers' heartbeats and directive replies. */
 final class ReportProcessor {
@@ -51,9 +49,7 @@ final class ReportProcessor {
     }
 
     private boolean recordFailureEvidence(WorkerTracker tracker, Heartbeat heartbeat) {
-        SortedSet<String> unreachable = new TreeSet<>(heartbeat.unreachable());
-        boolean changed = !unreachable.equals(tracker.unreachable);
-        tracker.unreachable = unreachable;
+        boolean changed = workers.reportUnreachable(tracker, heartbeat.unreachable());
         BitSet stalled = new BitSet();
         heartbeat.stalled().stream().filter(partition -> partition >= 0).forEach(stalled::set);
         tracker.stalled = stalled;
@@ -176,7 +172,7 @@ final class ReportProcessor {
         BitSet assigned = partitions.index().of(worker);
         assigned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
         tracker.restarted(now);
-        workers.all().forEach(other -> other.unreachable.remove(worker));
+        workers.clearUnreachable(worker);
         partitions.markWorkerDirty(worker);
         partitions.markPendingRepairsDirty();
     }

@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
@@ -54,7 +55,7 @@ final class Upgrades {
         if (problem(leaving()).isPresent()) {
             request.reply(effects);
         }
-        int level = lowest(leaving());
+        int level = state.level() < FeatureLevel.CURRENT ? lowest(leaving()) : state.level();
         if (level > state.level() && !state.workers().isEmpty()) {
             batch.add(new LevelRaised(level));
         }

@@ -27,6 +27,14 @@ public sealed interface Message {
     record MapChanged(ClusterMap map) implements Message {}
 
     /**
+     * Controller → worker, from feature level 4: the part of a new partition map that differs from any map since a
+     * version. A worker with an older map ignores it, and gets the whole map in a heartbeat response.
+     *
+     * @param changes the new map with only the routes and workers that have changed
+     */
+    record MapDelta(long sinceVersion, ClusterMap changes) implements Message {}
+
+    /**
      * Worker → controller: a short heartbeat from a worker whose state is unchanged since its last {@link Heartbeat}.
      * The components are as in {@link Heartbeat}, and both share one sequence.
      */

@@ -34,6 +34,7 @@ import io.quorate.core.message.Message.Directives;
 import io.quorate.core.message.Message.HeartbeatAck;
 import io.quorate.core.message.Message.IdleHeartbeat;
 import io.quorate.core.message.Message.MapChanged;
+import io.quorate.core.message.Message.MapDelta;
 import io.quorate.core.message.Message.Query;
 import io.quorate.core.message.Message.QueryReply;
 
@@ -143,7 +144,20 @@ final class ControlCodecV1 {
                     BusyHeartbeat.class,
                     f -> new BusyHeartbeat(
                             f.field(IDLE_HEARTBEAT, BusyHeartbeat::heartbeat),
-                            f.field(LONG, BusyHeartbeat::durableSequence))));
+                            f.field(LONG, BusyHeartbeat::durableSequence))),
+            variant(
+                            17,
+                            MapDelta.class,
+                            f -> new MapDelta(
+                                    f.field(LONG, MapDelta::sinceVersion),
+                                    f.field(MapCodecV1.WITHOUT_REGIONS, MapDelta::changes)))
+                    .when(delta -> delta.changes().regions().isEmpty()),
+            variant(
+                    18,
+                    MapDelta.class,
+                    f -> new MapDelta(
+                            f.field(LONG, MapDelta::sinceVersion),
+                            f.field(MapCodecV1.WITH_REGIONS, MapDelta::changes))));
 
     private ControlCodecV1() {}
 }

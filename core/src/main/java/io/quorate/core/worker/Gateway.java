@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,9 +77,6 @@ final class Gateway {
 
     private ClusterMap map = ClusterMap.EMPTY;
 
-    /** The map's routes, indexed by partition, because every request needs one. */
-    private List<Optional<PartitionRoute>> routes = List.of();
-
     private @Nullable Partitioning partitioning;
     /** The earliest time at which a waiting request is retried. */
     private long nextRetryNanos = Long.MAX_VALUE;
@@ -100,9 +96,7 @@ final class Gateway {
 
     /** The partition's term in the map; 0 if it has none. */
     long term(int partition) {
-        return partition < routes.size()
-                ? routes.get(partition).map(PartitionRoute::term).orElse(0L)
-                : 0;
+        return map.route(partition).map(PartitionRoute::term).orElse(0L);
     }
 
     Freshness freshness() {
@@ -127,7 +121,6 @@ final class Gateway {
             return;
         }
         map = newer;
-        routes = IntStream.range(0, newer.partitions()).mapToObj(newer::route).toList();
         if (partitioning == null && newer.partitions() > 0) {
             partitioning = new Partitioning(newer.partitions());
         }
@@ -153,8 +146,7 @@ final class Gateway {
     }
 
     private Optional<PartitionRoute> route(GatewayRequest request) {
-        int partition = partitioning == null ? Integer.MAX_VALUE : request.partition(partitioning);
-        return partition < routes.size() ? routes.get(partition) : Optional.empty();
+        return partitioning == null ? Optional.empty() : map.route(request.partition(partitioning));
     }
 
     /** Waits briefly for a reachable deposed leader to report the write's outcome, which is otherwise unknown. */

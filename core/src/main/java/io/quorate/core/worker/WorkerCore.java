@@ -129,6 +129,11 @@ public final class WorkerCore {
             case Message.Directives batch ->
                 batch.directives().forEach(directive -> directives.execute(from, directive));
             case Message.MapChanged changed -> gateway.map(changed.map());
+            case Message.MapDelta(long since, ClusterMap changes) -> {
+                if (since <= map().version() && map().version() < changes.version()) {
+                    gateway.map(map().updated(changes));
+                }
+            }
             case Message.ReplicationRequests batch ->
                 batch.requests().forEach(request -> replication.request(from, request));
             case Message.ReplicationReplies batch -> batch.replies().forEach(replication::reply);

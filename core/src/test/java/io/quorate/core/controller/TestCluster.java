@@ -22,6 +22,7 @@ import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.Message;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.SettingChange;
@@ -230,7 +231,10 @@ final class TestCluster {
             case ControllerEffect.SendDirectives send ->
                 send.directives().directives().forEach(order -> deliver(send.worker(), order));
             case ControllerEffect.SendMap send ->
-                send.workers().forEach(id -> worker(id).mapVersion = send.map().version());
+                send.workers()
+                        .forEach(id -> worker(id).mapVersion = send.map() instanceof Message.MapDelta delta
+                                ? delta.changes().version()
+                                : ((Message.MapChanged) send.map()).map().version());
             case ControllerEffect.RequestHeartbeats call ->
                 call.workers().stream()
                         .map(this::worker)

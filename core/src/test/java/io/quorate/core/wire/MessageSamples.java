@@ -147,6 +147,8 @@ final class MessageSamples {
     }
 
     private static void addRouting(Map<String, Message> samples) {
+        samples.put("map-delta", new Message.MapDelta(11, map()));
+        samples.put("map-delta-with-regions", new Message.MapDelta(11, map().withRegions(Map.of("w1", "eu"))));
         samples.put("map-empty", new Message.MapChanged(ClusterMap.EMPTY));
         samples.put("map", new Message.MapChanged(map()));
         samples.put("map-with-regions", new Message.MapChanged(map().withRegions(Map.of("w1", "eu"))));

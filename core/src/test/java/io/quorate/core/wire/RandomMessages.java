@@ -52,7 +52,10 @@ final class RandomMessages {
         return switch (values.below(11)) {
             case 0 -> new Message.Directives(values.several(count, this::directive));
             case 1 -> new Message.DirectiveReplies(values.several(count, this::directiveReply));
-            case 2 -> new Message.MapChanged(map(count));
+            case 2 ->
+                values.anyBoolean()
+                        ? new Message.MapChanged(map(count))
+                        : new Message.MapDelta(values.number(), map(count));
             case 3 -> new Message.ReplicationRequests(values.several(count, replication::request));
             case 4 -> new Message.ReplicationReplies(values.several(count, replication::reply));
             case 5 ->

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The controller rules, with the injected bug if there is one. */
-record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRules {
+record BuggyControllerRules(Optional<InjectedBug> bug, int partitions) implements ControllerRules {
     private boolean is(InjectedBug candidate) {
         return bug.filter(candidate::equals).isPresent();
     }
@@ -81,6 +81,6 @@ record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRule
     /** Low enough that repairs are queued even with only four partitions. */
     @Override
     public int maxConcurrentRepairs() {
-        return 2;
+        return Math.clamp(partitions / 2, 2, STANDARD.maxConcurrentRepairs());
     }
 }

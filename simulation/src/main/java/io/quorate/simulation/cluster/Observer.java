@@ -17,5 +17,10 @@ public interface Observer {
     /** A worker with a stale disk was registered and can now vote. */
     default void onStaleDiskRegistered(SimulatedWorker worker) {}
 
+    /** Runs one input of a controller's core. A benchmark times it. */
+    default void runController(Runnable input) {
+        input.run();
+    }
+
     default void onMetadataCommitted(StateChanges changes) {}
 }

@@ -35,6 +35,7 @@ public final class SimulatedCluster {
     private final Releases releases;
     private final Coverage coverage = new Coverage();
     private final SnapshotChunks chunks = new SnapshotChunks();
+    private int zones;
     private Observer observer = new Observer() {};
 
     /** @param drift whether monotonic clocks run at different rates */
@@ -116,7 +117,7 @@ public final class SimulatedCluster {
     }
 
     ControllerRules controllerRules() {
-        return new BuggyControllerRules(bug);
+        return new BuggyControllerRules(bug, topology.partitions());
     }
 
     public boolean hasBug(InjectedBug candidate) {
@@ -137,10 +138,7 @@ public final class SimulatedCluster {
     }
 
     public SimulatedWorker worker(String id) {
-        return workers.stream()
-                .filter(worker -> worker.id.equals(id))
-                .findFirst()
-                .orElseThrow();
+        return workers.get(Integer.parseInt(id.substring(1)) - 1);
     }
 
     /** Adds a worker, unless the limit is reached. */
@@ -191,8 +189,16 @@ public final class SimulatedCluster {
         return observer;
     }
 
+    /** Assigns the workers to this many zones in turn. Call it before {@link #start}. */
+    public void spreadOverZones(int count) {
+        zones = count;
+    }
+
     /** Every eleventh seed has its workers in two regions. */
-    String zone(String worker) {
+    public String zone(String worker) {
+        if (zones > 0) {
+            return "zone-" + Integer.parseInt(worker.substring(1)) % zones;
+        }
         return seed % 11 == 0 && !profile.steady() ? "region-" + worker.hashCode() % 2 + "/" + worker : "";
     }
 }

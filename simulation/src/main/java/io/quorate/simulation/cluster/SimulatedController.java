@@ -201,7 +201,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         }
         ControllerCore running = core;
         if (running != null) {
-            running.handle(input, time.now(), this::execute);
+            cluster.observer().runController(() -> running.handle(input, time.now(), this::execute));
         }
     }
 
@@ -210,7 +210,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
             case ControllerEffect.Propose propose -> group.propose(this, propose.proposal(), propose.command());
             case ControllerEffect.SendDirectives send -> cluster.network.send(id, send.worker(), send.directives());
             case ControllerEffect.SendMap send ->
-                send.workers().forEach(worker -> cluster.network.send(id, worker, new Message.MapChanged(send.map())));
+                send.workers().forEach(worker -> cluster.network.send(id, worker, send.map()));
             case ControllerEffect.HeartbeatReply response -> {
                 Consumer<HeartbeatResponse> waiting = heartbeats.remove(response.requestId());
                 if (waiting != null) {

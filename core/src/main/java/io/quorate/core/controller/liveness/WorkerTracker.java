@@ -68,7 +68,7 @@ public final class WorkerTracker {
     boolean skewReported;
 
     /** The workers that this one cannot reach. */
-    public SortedSet<String> unreachable = new TreeSet<>();
+    SortedSet<String> unreachable = new TreeSet<>();
 
     /** The partitions whose leader on this worker is stalled. */
     public BitSet stalled = new BitSet();
@@ -127,6 +127,7 @@ public final class WorkerTracker {
         held.clear();
         fullReport = false;
         failoverLimiter.reset();
+        mapVersion = 0;
         mapSentVersion = 0;
         announcedPauseNanos = 0;
         upSinceNanos = now.monotonicNanos();

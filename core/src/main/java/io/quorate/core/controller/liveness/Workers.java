@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The active controller's failure detector for workers.
@@ -38,6 +39,10 @@ public final class Workers {
     private final ControllerSettings settings;
     private final SortedMap<String, WorkerTracker> trackers = new TreeMap<>();
     private final ClusterState state;
+
+    /** The workers that another may have reported, so that the check of any other takes constant time. */
+    private final SortedSet<String> reportedUnreachable = new TreeSet<>();
+
     private long graceStartNanos;
 
     public Workers(ControllerSettings settings, ClusterState state, Map<String, Link> links, Now now) {
@@ -82,6 +87,7 @@ public final class Workers {
 
     public void forget(String id) {
         trackers.remove(id);
+        clearUnreachable(id);
     }
 
     public Collection<WorkerTracker> all() {
@@ -139,17 +145,36 @@ public final class Workers {
         if (tracker.inStartupGracePeriod(now)) {
             return false;
         }
-        int observers = tracker.link == Link.REFUSED ? 1 : 0;
-        int others = 0;
-        for (WorkerTracker other : trackers.values()) {
-            if (other == tracker || !other.up()) {
-                continue;
-            }
-            others++;
-            observers += other.unreachable.contains(tracker.id) ? 1 : 0;
+        long observers = tracker.link == Link.REFUSED ? 1 : 0;
+        if (reportedUnreachable.contains(tracker.id)) {
+            observers += othersUp(tracker)
+                    .filter(other -> other.unreachable.contains(tracker.id))
+                    .limit(2)
+                    .count();
         }
-        boolean oneIsEnough = others <= SMALL_CLUSTER_PEERS && tracker.link != Link.CONNECTED;
-        return observers >= 2 || (observers == 1 && oneIsEnough);
+        return observers >= 2
+                || (observers == 1
+                        && tracker.link != Link.CONNECTED
+                        && othersUp(tracker).skip(SMALL_CLUSTER_PEERS).findAny().isEmpty());
+    }
+
+    private Stream<WorkerTracker> othersUp(WorkerTracker tracker) {
+        return trackers.values().stream().filter(other -> other != tracker && other.up());
+    }
+
+    /** Records the workers that refuse this one's connections; returns whether they have changed. */
+    public boolean reportUnreachable(WorkerTracker tracker, List<String> ids) {
+        SortedSet<String> before = tracker.unreachable;
+        tracker.unreachable = new TreeSet<>(ids);
+        ids.stream().filter(trackers::containsKey).forEach(reportedUnreachable::add);
+        return !tracker.unreachable.equals(before);
+    }
+
+    /** Discards the reports about a worker's earlier incarnations. */
+    public void clearUnreachable(String id) {
+        if (reportedUnreachable.remove(id)) {
+            trackers.values().forEach(other -> other.unreachable.remove(id));
+        }
     }
 
     public boolean hasCurrentDisk(Member member) {

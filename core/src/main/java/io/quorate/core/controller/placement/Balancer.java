@@ -15,10 +15,12 @@ import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -150,9 +152,9 @@ public final class Balancer {
             Member preferred = partition.configuration().members().getFirst();
             PartitionTracker tracker = trackers.apply(partition.partition());
             if (!partition.isLedBy(preferred)
-                    && contains(stable, preferred)
                     && partition.move().isEmpty()
-                    && mayLead(partition, preferred, tracker, now)) {
+                    && mayLead(partition, preferred, tracker, now)
+                    && contains(stable, preferred)) {
                 batch.startTerm(
                         partition,
                         tracker.termOnDisk,
@@ -179,15 +181,39 @@ public final class Balancer {
 
     /** Changes one preferred leader at a time, so that each step sees the previous one and nothing oscillates. */
     private void balanceLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
-        for (Pair pair : pairs(stable, worker -> index.preferredLeaders(worker.id()))) {
-            Optional<PartitionState> found = state.partitions().values().stream()
-                    .filter(partition -> canBecomePreferred(partition, pair, now))
-                    .findFirst();
+        List<Member> ascending = byLoad(stable, worker -> index.preferredLeaders(worker.id())).stream()
+                .map(RegisteredWorker::member)
+                .toList();
+        Map<Member, Integer> ranks = new LinkedHashMap<>();
+        ascending.forEach(member -> ranks.put(member, ranks.size()));
+        for (Member overloaded : ascending.reversed()) {
+            int maxLoad = index.preferredLeaders(overloaded.worker()) - TOLERATED_DIFFERENCE - 1;
+            if (index.preferredLeaders(ascending.getFirst().worker()) > maxLoad) {
+                return;
+            }
+            Optional<Map.Entry<PartitionState, Member>> found = partitionsOf(overloaded)
+                    .flatMap(partition -> partition.configuration().members().stream()
+                            .filter(member -> index.preferredLeaders(member.worker()) <= maxLoad
+                                    && ranks.containsKey(member)
+                                    && canBecomePreferred(partition, new Pair(overloaded, member), now))
+                            .map(member -> Map.entry(partition, member)))
+                    .min(Comparator.comparing(each -> ranks.getOrDefault(each.getValue(), 0)));
             if (found.isPresent()) {
-                makePreferred(found.get(), pair.underloaded, "leaders are being rebalanced", batch);
+                makePreferred(found.get().getKey(), found.get().getValue(), "leaders are being rebalanced", batch);
                 return;
             }
         }
+    }
+
+    private Stream<PartitionState> partitionsOf(Member member) {
+        return index.of(member.worker()).stream()
+                .mapToObj(number -> state.partition(number).orElseThrow());
+    }
+
+    private static List<RegisteredWorker> byLoad(List<RegisteredWorker> workers, ToIntFunction<RegisteredWorker> load) {
+        return workers.stream()
+                .sorted(Comparator.comparingInt(load).thenComparing(RegisteredWorker::id))
+                .toList();
     }
 
     private boolean canBecomePreferred(PartitionState partition, Pair pair, Now now) {
@@ -213,12 +239,10 @@ public final class Balancer {
 
     /** Returns the pairs whose loads differ by more than the tolerance, most loaded first. */
     private static List<Pair> pairs(List<RegisteredWorker> stable, ToIntFunction<RegisteredWorker> load) {
-        List<RegisteredWorker> ascending = stable.stream()
-                .sorted(Comparator.comparingInt(load).thenComparing(RegisteredWorker::id))
-                .toList();
+        List<RegisteredWorker> ascending = byLoad(stable, load);
         return ascending.reversed().stream()
                 .flatMap(overloaded -> ascending.stream()
-                        .filter(underloaded ->
+                        .takeWhile(underloaded ->
                                 load.applyAsInt(overloaded) - load.applyAsInt(underloaded) > TOLERATED_DIFFERENCE)
                         .map(underloaded -> new Pair(overloaded.member(), underloaded.member())))
                 .limit(MAX_PAIRS)
@@ -274,17 +298,23 @@ public final class Balancer {
                 .toList();
     }
 
-    /** Also balances each region separately, because the largest differences may be between regions and unavoidable. */
+    /**
+     * Also balances each region and each zone separately, because the largest differences may be between them and
+     * unavoidable.
+     */
     private void balanceReplicas(List<RegisteredWorker> stable, MetadataBatch batch) {
-        Map<String, List<RegisteredWorker>> regions = stable.stream()
-                .collect(Collectors.groupingBy(
-                        worker -> Zones.region(worker.zone()), TreeMap::new, Collectors.toList()));
-        List<Pair> uneven = Stream.concat(Stream.of(stable), regions.values().stream())
+        List<Pair> uneven = Stream.<Function<RegisteredWorker, String>>of(
+                        _ -> "", worker -> Zones.region(worker.zone()), RegisteredWorker::zone)
+                .flatMap(
+                        group -> stable.stream()
+                                .collect(Collectors.groupingBy(group, TreeMap::new, Collectors.toList()))
+                                .values()
+                                .stream())
                 .distinct()
                 .flatMap(some -> pairs(some, worker -> index.replicas(worker.id())).stream())
                 .toList();
         for (Pair pair : uneven) {
-            Optional<PartitionState> found = state.partitions().values().stream()
+            Optional<PartitionState> found = partitionsOf(pair.overloaded)
                     .filter(partition -> movable(partition, pair.overloaded, pair.underloaded))
                     .findFirst();
             if (found.isPresent()) {

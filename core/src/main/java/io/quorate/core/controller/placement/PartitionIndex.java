@@ -6,8 +6,8 @@ import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Indexes the committed partitions by worker and by status, so that handling an event needs no full scan. */
@@ -16,10 +16,11 @@ public final class PartitionIndex {
         final BitSet partitions = new BitSet();
         int replicas;
         int preferredLeaders;
+        int repairs;
     }
 
     private final Map<Integer, PartitionState> indexed = new TreeMap<>();
-    private final SortedMap<String, WorkerLoad> loads = new TreeMap<>();
+    private final Map<String, WorkerLoad> loads = new LinkedHashMap<>();
     private final BitSet unestablished = new BitSet();
     private final BitSet repairs = new BitSet();
     private final BitSet balances = new BitSet();
@@ -47,6 +48,7 @@ public final class PartitionIndex {
     private void count(PartitionState state, int delta) {
         for (Member member : state.allMembers()) {
             load(member.worker()).partitions.set(state.partition(), delta > 0);
+            load(member.worker()).repairs += isMove(state, Move.Kind.REPAIR) ? delta : 0;
         }
         Configuration target = state.targetConfiguration();
         for (Member member : target.members()) {
@@ -67,6 +69,11 @@ public final class PartitionIndex {
     /** Returns the worker's replica count after the current moves. */
     int replicas(String worker) {
         return load(worker).replicas;
+    }
+
+    /** Returns the number of repairs in which the worker has a role. */
+    int repairs(String worker) {
+        return load(worker).repairs;
     }
 
     int preferredLeaders(String worker) {

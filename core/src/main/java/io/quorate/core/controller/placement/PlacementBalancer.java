@@ -1,7 +1,10 @@
 package io.quorate.core.controller.placement;
 
 import io.quorate.core.controller.state.RegisteredWorker;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Evens out an initial placement, so that a new cluster needs no rebalancing. Workers are identified by list index. */
@@ -17,6 +20,9 @@ final class PlacementBalancer {
     private final int[][] proposal;
     private final PlacementPenalty penalty;
 
+    /** The partitions of each worker. */
+    private final List<SortedSet<Integer>> partitions = new ArrayList<>();
+
     /**
      * @param proposal the members of each partition, changed in place
      */
@@ -24,6 +30,12 @@ final class PlacementBalancer {
         this.penalty = penalty;
         this.workers = workers;
         this.proposal = proposal;
+        workers.forEach(_ -> partitions.add(new TreeSet<>()));
+        for (int partition = 0; partition < proposal.length; partition++) {
+            for (int member : proposal[partition]) {
+                partitions.get(member).add(partition);
+            }
+        }
     }
 
     /** Moves replicas between workers whose counts differ by two or more, where zones allow. */
@@ -71,8 +83,9 @@ final class PlacementBalancer {
     }
 
     private boolean oneStep(int[] loads, Change change) {
+        List<Integer> ascending = byLoad(loads, 1);
         for (int from : byLoad(loads, -1)) {
-            for (int to : byLoad(loads, 1)) {
+            for (int to : ascending) {
                 if (loads[from] - loads[to] <= 1) {
                     break;
                 }
@@ -87,8 +100,12 @@ final class PlacementBalancer {
     }
 
     private boolean changeOne(int from, int to, Change change) {
-        for (int[] members : proposal) {
-            if (change.tryMove(members, from, to)) {
+        for (int partition : partitions.get(from)) {
+            if (change.tryMove(proposal[partition], from, to)) {
+                partitions.get(to).add(partition);
+                if (indexOf(proposal[partition], from) == NOT_FOUND) {
+                    partitions.get(from).remove(partition);
+                }
                 return true;
             }
         }

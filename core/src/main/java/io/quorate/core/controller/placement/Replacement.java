@@ -44,6 +44,9 @@ public final class Replacement {
     /** A move is cancelled if its learners make no progress for this long. */
     private static final long MOVE_TIMEOUT_MILLIS = 60_000;
 
+    /** Choosing a worker takes time in a large cluster, during which the controller handles no heartbeats. */
+    private static final int MAX_MOVES_PER_COMMAND = 256;
+
     private final ClusterState state;
     private final Workers workers;
     private final PartitionIndex index;
@@ -82,17 +85,30 @@ public final class Replacement {
             return;
         }
         pendingRepairs.set(partition.partition(), !needsNoRepair(partition));
-        Optional<Configuration> desired = desired(partition, batch);
-        if (desired.isEmpty() || leader.isEmpty() || !hasRepairSlot(partition, batch) || !mayStart(partition)) {
+        if (needsNoRepair(partition)
+                || leader.isEmpty()
+                || batch.moves() >= MAX_MOVES_PER_COMMAND
+                || !mayStart(partition)
+                || !haveRepairSlots(partition.configuration(), partition, batch)) {
             return;
         }
-        startMove(partition, tracker, new Move(Move.Kind.REPAIR, desired.get()), "re-replication has started", batch);
+        desired(partition, batch)
+                .filter(target -> haveRepairSlots(target, partition, batch))
+                .ifPresent(target -> startMove(
+                        partition, tracker, new Move(Move.Kind.REPAIR, target), "re-replication has started", batch));
     }
 
-    /** A repair that restarts because its new replica was also lost keeps its slot. */
-    private boolean hasRepairSlot(PartitionState partition, MetadataBatch batch) {
+    /**
+     * Whether each live member can take part in another repair. One that restarts because its new replica was also lost
+     * keeps its slots.
+     */
+    private boolean haveRepairSlots(Configuration involved, PartitionState partition, MetadataBatch batch) {
         return index.repairs().get(partition.partition())
-                || index.repairs().cardinality() + batch.repairs() < rules.maxConcurrentRepairs();
+                || involved.members().stream()
+                        .filter(workers::alive)
+                        .map(Member::worker)
+                        .allMatch(
+                                worker -> index.repairs(worker) + batch.repairs(worker) < rules.maxConcurrentRepairs());
     }
 
     /** A term that is not established is superseded only to replace a lost member. */

@@ -53,7 +53,7 @@ public interface ControllerRules {
     }
 
     /**
-     * Returns how many partitions may be repaired or reconfigured concurrently. This exceeds {@code maxConcurrentMoves}, because
+     * Returns how many of a worker's partitions may be repaired or reconfigured concurrently. This exceeds {@code maxConcurrentMoves}, because
      * repairs must finish before a second failure.
      */
     default int maxConcurrentRepairs() {

@@ -25,7 +25,7 @@ public final class MetadataBatch {
     private final SortedMap<String, Integer> planned = new TreeMap<>();
     private final Map<Integer, String> termReasons = new TreeMap<>();
     private final Map<Integer, String> moveReasons = new TreeMap<>();
-    private int repairs;
+    private final Map<String, Integer> repairs = new TreeMap<>();
     private int balances;
 
     /** Adds a record that is not about a partition. Such records are applied first. */
@@ -58,7 +58,9 @@ public final class MetadataBatch {
         learners.forEach(learner -> planned.merge(learner.worker(), 1, Integer::sum));
         moveReasons.put(state.partition(), reason);
         switch (move.kind()) {
-            case REPAIR -> repairs++;
+            case REPAIR ->
+                Stream.concat(state.configuration().members().stream(), learners.stream())
+                        .forEach(member -> repairs.merge(member.worker(), 1, Integer::sum));
             case BALANCE -> balances++;
         }
     }
@@ -74,8 +76,14 @@ public final class MetadataBatch {
         return planned.getOrDefault(worker, 0);
     }
 
-    public int repairs() {
-        return repairs;
+    /** Returns the number of repairs with the worker that this batch starts. */
+    public int repairs(String worker) {
+        return repairs.getOrDefault(worker, 0);
+    }
+
+    /** Returns the number of moves that this batch starts or aborts. */
+    public int moves() {
+        return learnerChanges.size();
     }
 
     public int balances() {

@@ -164,7 +164,7 @@ final class ControllerLoop {
             case ControllerEffect.Propose propose -> propose(propose);
             case ControllerEffect.SendDirectives send -> send(send.worker(), send.directives());
             case ControllerEffect.SendMap send -> {
-                Bytes map = MessageCodecV1.encode(new Message.MapChanged(send.map()));
+                Bytes map = MessageCodecV1.encode(send.map());
                 send.workers().forEach(worker -> send(worker, map));
             }
             case ControllerEffect.RequestHeartbeats request ->

@@ -70,6 +70,7 @@ final class LinkEvents implements PeerEvents {
         return switch (message) {
             case Message.Directives _,
                     Message.MapChanged _,
+                    Message.MapDelta _,
                     Message.HeartbeatAck _,
                     Message.Controllers _,
                     Message.Backup _ -> role == PeerRole.CONTROLLER;
