@@ -70,6 +70,9 @@ public record ClusterMap(
     }
 
     private static <K, V> Map<K, V> overlay(Map<K, V> older, Map<K, V> newer) {
+        if (newer.isEmpty()) {
+            return older;
+        }
         Map<K, V> both = new TreeMap<>(older);
         both.putAll(newer);
         return both;

@@ -25,6 +25,9 @@ final class HashRing {
     private final int workers;
     private final List<Point> points = new ArrayList<>();
 
+    /** The worker of each point. Finding all workers visits thousands of points. */
+    private final int[] owners;
+
     HashRing(List<RegisteredWorker> workers) {
         this.workers = workers.size();
         for (int worker = 0; worker < workers.size(); worker++) {
@@ -33,6 +36,7 @@ final class HashRing {
             }
         }
         points.sort(ORDER);
+        owners = points.stream().mapToInt(Point::worker).toArray();
     }
 
     /** Returns the workers' list indexes in ring order, starting at the partition's point. */
@@ -43,7 +47,7 @@ final class HashRing {
         boolean[] seen = new boolean[workers];
         int count = 0;
         for (int step = 0; count < workers; step++) {
-            int worker = points.get((start + step) % points.size()).worker;
+            int worker = owners[(start + step) % owners.length];
             if (!seen[worker]) {
                 seen[worker] = true;
                 order[count++] = worker;
