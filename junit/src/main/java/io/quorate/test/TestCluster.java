@@ -72,7 +72,9 @@ public final class TestCluster implements AutoCloseable {
 
     private TestCluster(int workers, List<String> given) throws IOException {
         for (int number = 0; number <= workers; number++) {
-            ports.put(number == 0 ? CONTROLLER : "w" + number, new Ports(reserved.next(), reserved.next(), reserved.next()));
+            ports.put(
+                    number == 0 ? CONTROLLER : "w" + number,
+                    new Ports(reserved.next(), reserved.next(), reserved.next()));
         }
         settings.addAll(List.of(
                 "WORKERS=" + workers,

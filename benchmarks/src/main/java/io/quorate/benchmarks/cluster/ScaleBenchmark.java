@@ -199,7 +199,7 @@ public final class ScaleBenchmark implements Observer {
         if (event instanceof Event.HeartbeatSent) {
             messages++;
         } else if (event instanceof Event.Sent sent) {
-            if (sent.message() != lastSent) {
+            if (lastSent == null || !sent.message().equals(lastSent)) {
                 lastSent = sent.message();
                 lastSentBytes = MessageCodecV1.encode(sent.message()).length();
             }

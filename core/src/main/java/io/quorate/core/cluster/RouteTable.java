@@ -80,9 +80,7 @@ final class RouteTable extends AbstractMap<Integer, PartitionRoute> {
         return new AbstractSet<>() {
             @Override
             public Iterator<Map.Entry<Integer, PartitionRoute>> iterator() {
-                return IntStream.range(0, chunks.length)
-                        .filter(chunk -> chunks[chunk] != EMPTY_CHUNK)
-                        .flatMap(chunk -> IntStream.range(chunk * CHUNK_ROUTES, (chunk + 1) * CHUNK_ROUTES))
+                return IntStream.range(0, chunks.length * CHUNK_ROUTES)
                         .filter(partition -> at(partition) != null)
                         .mapToObj(partition -> Map.entry(partition, Objects.requireNonNull(at(partition))))
                         .iterator();

@@ -195,7 +195,7 @@ public final class Tree {
                 edit.previous = page.value(index);
             }
             edit.isLast &= index + edit.removed == page.entries();
-            return edit.item.value().equals(edit.previous)
+            return edit.previous != null && edit.previous.equals(edit.item.value())
                     ? page
                     : page.splice(index, index + edit.removed, List.of(edit.item));
         }

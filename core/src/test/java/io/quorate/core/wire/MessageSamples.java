@@ -64,10 +64,7 @@ final class MessageSamples {
         samples.put("orders", directives());
         samples.put("order-answers", directiveReplies());
         addRouting(samples);
-        samples.put("resting", new Message.IdleHeartbeat(19, 1_750_000_000_123L, 12, 1_800));
-        samples.put(
-                "busy-heartbeat",
-                new Message.BusyHeartbeat(new Message.IdleHeartbeat(19, 1_750_000_000_123L, 12, 0), 300));
+        addHeartbeats(samples);
         samples.put("heard", new Message.HeartbeatAck(19, true));
         samples.put(
                 "controllers", new Message.Controllers(List.of("http://10.0.0.1:8000", "http://controller-2:8000")));
@@ -285,5 +282,11 @@ final class MessageSamples {
                 replied(new ClientReply.Watched(new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"))));
         replies.put("not-leader", new ForwardedReply.NotLeader(77, 8));
         return replies;
+    }
+
+    private static void addHeartbeats(Map<String, Message> samples) {
+        var idle = new Message.IdleHeartbeat(19, 1_750_000_000_123L, 12, 1_800);
+        samples.put("resting", idle);
+        samples.put("busy-heartbeat", new Message.BusyHeartbeat(idle, 300));
     }
 }

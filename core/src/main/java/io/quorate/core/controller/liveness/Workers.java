@@ -166,7 +166,8 @@ public final class Workers {
     public boolean reportUnreachable(WorkerTracker tracker, List<String> ids) {
         SortedSet<String> before = tracker.unreachable;
         tracker.unreachable = new TreeSet<>(ids);
-        ids.stream().filter(trackers::containsKey).forEach(reportedUnreachable::add);
+        reportedUnreachable.addAll(
+                ids.stream().filter(id -> find(id).isPresent()).toList());
         return !tracker.unreachable.equals(before);
     }
 
