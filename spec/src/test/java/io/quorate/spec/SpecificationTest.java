@@ -33,7 +33,7 @@ class SpecificationTest {
     /** The losses of {@code Healing.tla}, in the order of the README's columns. */
     private static final List<String> LOSSES = List.of("a", "b", "c", "a, b", "a, c", "b, c");
 
-    /** The models with more than 20,000 states. */
+    /** The models with more than 9,000 states. */
     private static final Set<String> LARGE = Set.of(
             "W1",
             "W2",
@@ -41,6 +41,7 @@ class SpecificationTest {
             "Moves",
             "Losses",
             "SlowDisks",
+            "HealingW1",
             "HealingW2",
             "HealingW3",
             "LeaseW2",
@@ -49,6 +50,11 @@ class SpecificationTest {
             "WithoutHigherTermEndsOlder",
             "WithoutElectInCurrentTerm",
             "WithoutBarrierFirst",
+            "WithoutDropUnneeded",
+            "WithoutLeaderIsMember",
+            "LeaseWithoutFenceWaits",
+            "LeaseWithoutGrantFromSending",
+            "LeaseWithoutPromiseCoversDrift",
             "LeaseWithoutPromiseSurvives");
 
     private static final ExecutorService PROCESSORS =
