@@ -7,6 +7,7 @@ import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
@@ -25,11 +26,15 @@ final class PageBrowser implements AutoCloseable {
             "--disable-sync",
             "--no-first-run");
 
+    /** Playwright's default of 5 s is less than a page needs to load on a busy machine. */
+    private static final double ASSERTION_TIMEOUT_MILLIS = 60_000;
+
     private final Playwright playwright =
             Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     private final Browser browser;
 
     PageBrowser() {
+        PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_TIMEOUT_MILLIS);
         String chromium = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
         browser = playwright
                 .chromium()

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
-import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
@@ -28,7 +26,6 @@ import redis.clients.jedis.Jedis;
 /** Tests the web console in a real browser, on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebPageIT {
-    /** Covers several polls of the Redis section. */
     private static final int REDIS_TIMEOUT_MILLIS = 30_000;
 
     private ClusterUnderTest cluster;
@@ -116,9 +113,7 @@ class WebPageIT {
             client.scriptLoad("return 2");
             try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
                 assertThat(PageBrowser.card(page, "Redis").locator("tbody tr:first-child > *"))
-                        .hasText(
-                                new String[] {"w1", url, "1", "0", "0", "2"},
-                                new HasTextOptions().setTimeout(REDIS_TIMEOUT_MILLIS));
+                        .hasText(new String[] {"w1", url, "1", "0", "0", "2"});
             }
         }
     }
@@ -273,8 +268,7 @@ class WebPageIT {
             signIn(page, "root", SecuredCluster.PASSWORD);
             PageBrowser.write(page, "signed-in", "x");
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
-            assertThat(PageBrowser.card(page, "Redis"))
-                    .containsText("redis://", new ContainsTextOptions().setTimeout(REDIS_TIMEOUT_MILLIS));
+            assertThat(PageBrowser.card(page, "Redis")).containsText("redis://");
             page.getByText("Sign out").click();
             assertThat(page.getByText("Sign in")).isVisible();
         }

@@ -10,8 +10,6 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
-import com.microsoft.playwright.assertions.LocatorAssertions.HasCountOptions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
@@ -34,7 +32,7 @@ import redis.clients.jedis.Jedis;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebPageKeysIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final double TIMEOUT_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final String HEARTBEAT = "{\"event\":\"heartbeat\",\"position\":\"there\"}";
     private static final Pattern THROUGH = Pattern.compile("through (w\\d+)\\.");
 
@@ -90,10 +88,6 @@ class WebPageKeysIT {
         field(card, "Prefix").fill(prefix);
         button(card, "Start").click();
         return card;
-    }
-
-    private static ContainsTextOptions withLongTimeout() {
-        return new ContainsTextOptions().setTimeout(TIMEOUT_MILLIS);
     }
 
     @Test
@@ -155,7 +149,7 @@ class WebPageKeysIT {
 
     @Test
     void aCollectionIsListedReadInPagesAndDeleted() {
-        try (Jedis redis = new Jedis("127.0.0.1", cluster.port() - 999, (int) TIMEOUT_MILLIS);
+        try (Jedis redis = new Jedis("127.0.0.1", cluster.port() - 999, TIMEOUT_MILLIS);
                 Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             redis.rpush(
                     "queue/mail",
@@ -192,7 +186,7 @@ class WebPageKeysIT {
                 }
             });
             list(page, "again/");
-            assertThat(found(page)).hasCount(1, new HasCountOptions().setTimeout(TIMEOUT_MILLIS));
+            assertThat(found(page)).hasCount(1);
         }
         assertThat(requests).hasSizeGreaterThan(1).noneMatch(url -> url.contains("values"));
     }
@@ -253,7 +247,7 @@ class WebPageKeysIT {
             assertThat(changes(page)).hasCount(2);
             assertThat(changes(page).first()).containsText("delete");
             put("w3", "seen/b?ttl=1s", "short");
-            assertThat(changes(page)).hasCount(4, new HasCountOptions().setTimeout(TIMEOUT_MILLIS));
+            assertThat(changes(page)).hasCount(4);
             assertThat(changes(page).first()).containsText("expire");
             assertThat(card).containsText("4 changes received");
             button(card, "Stop").click();
@@ -280,7 +274,7 @@ class WebPageKeysIT {
                     .orElseThrow();
             put(other, "kept/meanwhile", "v");
             put(other, "kept/after", "v");
-            assertThat(card).containsText("3 changes received", withLongTimeout());
+            assertThat(card).containsText("3 changes received");
             assertThat(changes(page).first()).containsText("kept/after");
             assertThat(changes(page)).hasCount(3);
             assertThat(card).not().containsText("missed");
@@ -303,8 +297,8 @@ class WebPageKeysIT {
                 }
             });
             Locator card = watch(page, "missed/");
-            assertThat(card).containsText("Changes were missed here.", withLongTimeout());
-            assertThat(card).containsText(THROUGH, withLongTimeout());
+            assertThat(card).containsText("Changes were missed here.");
+            assertThat(card).containsText(THROUGH);
             put("w1", "missed/a", "v");
             assertThat(changes(page)).hasCount(2);
             assertThat(changes(page).first()).containsText("missed/a");
@@ -320,8 +314,8 @@ class WebPageKeysIT {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/watch?*", route -> route.fulfill(lines(HEARTBEAT)));
             Locator card = watch(page, "ending/");
-            assertThat(card).containsText("Retrying in 2 s", withLongTimeout());
-            assertThat(card).containsText("Retrying in 4 s", withLongTimeout());
+            assertThat(card).containsText("Retrying in 2 s");
+            assertThat(card).containsText("Retrying in 4 s");
         }
     }
 
