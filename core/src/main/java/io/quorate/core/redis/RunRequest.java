@@ -117,18 +117,9 @@ public record RunRequest(
                 Optional.of(wait));
     }
 
-    public RunRequest with(Unit only) {
+    public RunRequest with(List<Unit> others) {
         return new RunRequest(
-                partition,
-                partitions,
-                database,
-                maxValueBytes,
-                writes,
-                List.of(only),
-                scripts,
-                after,
-                attempt,
-                waiting);
+                partition, partitions, database, maxValueBytes, writes, others, scripts, after, attempt, waiting);
     }
 
     /** The first command. */

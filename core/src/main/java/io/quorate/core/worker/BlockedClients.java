@@ -200,7 +200,7 @@ final class BlockedClients {
         boolean isAttempt = client.sentStep == Wait.Step.ATTEMPT;
         if (outcome instanceof RunOutcome.Blocked blocked) {
             client.ticket = blocked.ticket();
-            client.request = client.request.with(Unit.of(blocked.command()));
+            client.request = client.request.with(List.of(Unit.of(blocked.command())));
             boolean isDue = client.isWoken || client.sentTerm != gateway.term(client.request.partition());
             client.sendAtNanos = isDue ? now : renewalNanos(now);
             advance(client);

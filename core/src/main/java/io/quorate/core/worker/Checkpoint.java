@@ -38,8 +38,12 @@ final class Checkpoint {
         return running;
     }
 
+    boolean canStart() {
+        return !running && !anyInstalling();
+    }
+
     void start() {
-        if (running || anyInstalling()) {
+        if (!canStart()) {
             return;
         }
         running = true;

@@ -215,7 +215,7 @@ final class Gateway {
         submit(new GatewayRequest(requestId, clientRequest, context.nanos(), deadlineNanos), user);
     }
 
-    /** Submits a step of a blocking command. The callback may run before this returns. */
+    /** Submits a Redis request whose outcome goes to the callback, which may run before this returns. */
     void submit(long requestId, String user, RunRequest run, long deadlineNanos, Consumer<RunOutcome> callback) {
         var request = new GatewayRequest(requestId, new ClientRequest.Run(run), context.nanos(), deadlineNanos);
         request.callback = callback;

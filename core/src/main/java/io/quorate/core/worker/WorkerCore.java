@@ -50,6 +50,7 @@ public final class WorkerCore {
     private final WorkerContext context;
     private final Replicas replicas = new Replicas();
     private final Gateway gateway;
+    private final RunMerger runs;
     private final RequestRouter requests;
     private final LocalReads localReads;
     private final DirectiveHandler directives;
@@ -73,6 +74,7 @@ public final class WorkerCore {
         this.reports = new ReplicaReporter(context, replicas);
         this.memory = new MemoryLimiter(context, replicas);
         this.gateway = new Gateway(context, replicas);
+        this.runs = new RunMerger(context, gateway);
         this.localReads = new LocalReads(context, replicas, gateway);
         this.requests = new RequestRouter(context, replicas, gateway, localReads);
         this.checkpoint = new Checkpoint(context, replicas);
@@ -185,10 +187,10 @@ public final class WorkerCore {
     /** Handles the request of an authenticated user, who owns the sessions that it opens. */
     public void request(long requestId, String user, ClientRequest request, long deadlineNanos, Now now) {
         context.at(now);
-        if (request instanceof ClientRequest.Read read) {
-            localReads.read(requestId, read, deadlineNanos);
-        } else {
-            gateway.submit(requestId, user, request, deadlineNanos);
+        switch (request) {
+            case ClientRequest.Read read -> localReads.read(requestId, read, deadlineNanos);
+            case ClientRequest.Run(RunRequest run) -> runs.add(requestId, user, run, deadlineNanos);
+            default -> gateway.submit(requestId, user, request, deadlineNanos);
         }
     }
 
@@ -308,6 +310,10 @@ public final class WorkerCore {
         checkpoint.start();
     }
 
+    public boolean canStartCheckpoint() {
+        return checkpoint.canStart();
+    }
+
     public boolean isCheckpointRunning() {
         return checkpoint.isRunning();
     }
@@ -354,6 +360,7 @@ public final class WorkerCore {
     /** Flushes the leaders' batches, and returns the effects since the last call, in order. */
     public List<Effect> endIteration(Now now) {
         context.at(now);
+        runs.flush();
         for (WorkerContext.Compared compared : context.takeComparisons()) {
             Optional.ofNullable(pulls.get(compared.comparison())).ifPresent(pull -> pull.ended(compared));
         }

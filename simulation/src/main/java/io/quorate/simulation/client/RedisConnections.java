@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Simulated Redis connections. Each has one request in flight, and sends the calls that the leader did not reach again,
@@ -35,6 +36,11 @@ final class RedisConnections {
     private static final int CONNECTIONS = 4;
     static final int MAX_VALUE_BYTES = 1_024;
     private static final double SENDS = 0.5;
+
+    /** How often short-lived connections send to one worker in one iteration, so that it merges their requests. */
+    private static final double BURSTS = 0.1;
+
+    private static final int BURST_CONNECTIONS = 5;
 
     /** Long enough for several retries, and short enough that some requests time out. */
     static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
@@ -109,7 +115,12 @@ final class RedisConnections {
         if (connections.size() < CONNECTIONS) {
             connections.add(new Connection(any));
         }
-        for (Connection connection : connections) {
+        List<Connection> sending = new ArrayList<>(connections);
+        if (cluster.time.chance(BURSTS)) {
+            any.batchNextInputs();
+            Stream.generate(() -> new Connection(any)).limit(BURST_CONNECTIONS).forEach(sending::add);
+        }
+        for (Connection connection : sending) {
             if (connection.isIdle && cluster.time.chance(SENDS)) {
                 RedisWorkload.Pipeline pipeline = workload.next();
                 send(connection, pipeline.partition(), pipeline.calls(), faultFree);

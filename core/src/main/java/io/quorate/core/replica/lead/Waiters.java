@@ -206,7 +206,7 @@ final class Waiters {
     /** The waiter's attempt has found nothing, and it waits for a reply to this command. */
     void sleep(Waiter waiter, Arguments resolved) {
         if (waiters.get(waiter.client) == waiter) {
-            waiter.request = waiter.request.with(Unit.of(resolved));
+            waiter.request = waiter.request.with(List.of(Unit.of(resolved)));
             timedClaims.remove(waiter);
             for (Queue queue : waiter.queues) {
                 queue.sleeping.add(waiter);

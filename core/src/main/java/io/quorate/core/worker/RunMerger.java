@@ -1,0 +1,113 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Merges the Redis requests that different connections submit for one partition in one event loop iteration. They then
+ * share a message, a retry slot and its record, and a lease check.
+ *
+ * <p>A connection has one request per partition in flight, so merged requests are concurrent and may run in any order.
+ * The leader may stop after any unit. The requests that it has not reached are submitted again.
+ */
+final class RunMerger {
+    static final int MAX_MERGED_UNITS = 64;
+
+    /** A larger request would gain nothing, and delay the others. */
+    static final int MAX_REQUEST_BYTES = 4 << 10;
+
+    /** What merged requests must have in common. */
+    private record Kind(int partition, int database, boolean writes, String user) {}
+
+    private record Pending(long requestId, RunRequest request, long deadlineNanos) {}
+
+    private static final class Group {
+        final List<Pending> requests = new ArrayList<>(4);
+        int units;
+    }
+
+    private final WorkerContext context;
+    private final Gateway gateway;
+    private final Map<Kind, Group> groups = new LinkedHashMap<>();
+
+    RunMerger(WorkerContext context, Gateway gateway) {
+        this.context = context;
+        this.gateway = gateway;
+    }
+
+    /** Submits the request to the gateway, at the latest in the next {@link #flush}. */
+    void add(long requestId, String user, RunRequest request, long deadlineNanos) {
+        if (!request.scripts().isEmpty() || request.after().isPresent() || request.bytes() > MAX_REQUEST_BYTES) {
+            gateway.submit(requestId, user, new ClientRequest.Run(request), deadlineNanos);
+            return;
+        }
+        Kind kind = new Kind(request.partition(), request.database(), request.writes(), user);
+        Group group = groups.computeIfAbsent(kind, _ -> new Group());
+        if (group.units > 0 && group.units + request.units().size() > MAX_MERGED_UNITS) {
+            submit(user, group.requests);
+            group = new Group();
+            groups.put(kind, group);
+        }
+        group.requests.add(new Pending(requestId, request, deadlineNanos));
+        group.units += request.units().size();
+    }
+
+    void flush() {
+        if (!groups.isEmpty()) {
+            groups.forEach((kind, group) -> submit(kind.user(), group.requests));
+            groups.clear();
+        }
+    }
+
+    /** The merged request has the ID of its first part, which its outcome always ends. So no ID is used twice. */
+    private void submit(String user, List<Pending> parts) {
+        Pending first = parts.getFirst();
+        if (parts.size() == 1) {
+            gateway.submit(first.requestId(), user, new ClientRequest.Run(first.request()), first.deadlineNanos());
+            return;
+        }
+        List<Unit> units = new ArrayList<>(parts.size());
+        long deadlineNanos = first.deadlineNanos();
+        for (Pending part : parts) {
+            units.addAll(part.request().units());
+            deadlineNanos = Math.min(deadlineNanos, part.deadlineNanos());
+        }
+        gateway.submit(first.requestId(), user, first.request().with(units), deadlineNanos, outcome -> {
+            if (outcome instanceof RunOutcome.Done done) {
+                distribute(user, parts, done);
+            } else {
+                parts.forEach(part -> respond(part, outcome));
+            }
+        });
+    }
+
+    private void distribute(String user, List<Pending> parts, RunOutcome.Done done) {
+        List<Reply> replies = done.replies();
+        int answered = 0;
+        for (int from = 0; from < replies.size(); answered++) {
+            Pending part = parts.get(answered);
+            int to = Math.min(replies.size(), from + part.request().units().size());
+            respond(
+                    part,
+                    new RunOutcome.Done(replies.subList(from, to), done.acks(), done.publishedIndex(), done.isRetry()));
+            from = to;
+        }
+        if (answered < parts.size()) {
+            submit(user, parts.subList(answered, parts.size()));
+        }
+    }
+
+    private void respond(Pending part, RunOutcome outcome) {
+        context.emit(new Effect.Respond(part.requestId(), new ClientReply.Executed(outcome)));
+    }
+}
