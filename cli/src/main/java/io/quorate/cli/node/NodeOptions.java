@@ -73,7 +73,7 @@ public final class NodeOptions {
                 advertisedHttp(),
                 advertisedPeer(peerPort(port)),
                 StorageKind.valueOf(settings.lowerCase(Setting.STORAGE).toUpperCase(Locale.ROOT)),
-                MemoryBudget.inThisProcess(workersInProcess, settings.bytes(Setting.MEMORY)),
+                MemoryBudget.inThisProcess(workersInProcess, settings),
                 allowedHosts(),
                 encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
                 audit(),

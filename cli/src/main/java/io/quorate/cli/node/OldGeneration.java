@@ -3,6 +3,7 @@ package io.quorate.cli.node;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryNotificationInfo;
 import java.lang.management.MemoryPoolMXBean;
+import java.time.Duration;
 import java.util.OptionalLong;
 import javax.management.NotificationEmitter;
 
@@ -14,8 +15,11 @@ public final class OldGeneration {
     private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
     private static final long MIN_GROWTH_BYTES = 32L << 20;
 
-    /** Above this size a full collection takes about a second, so its timing is left to the JVM. */
-    private static final long MAX_USED_BYTES = 512L << 20;
+    /** Longer pauses come close to a failover, so the timing of further collections is left to the JVM. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+
+    /** A long pause with less live data than this was caused by a busy machine. */
+    private static final long SMALL_HEAP_BYTES = 512L << 20;
 
     private OldGeneration() {}
 
@@ -27,30 +31,33 @@ public final class OldGeneration {
     }
 
     private static void monitor(MemoryPoolMXBean pool) {
-        armThreshold(pool);
+        armThreshold(pool, Duration.ZERO);
         ((NotificationEmitter) ManagementFactory.getMemoryMXBean())
                 .addNotificationListener(
                         (_, _) -> {
+                            long startNanos = System.nanoTime();
                             System.gc();
-                            armThreshold(pool);
+                            armThreshold(pool, Duration.ofNanos(System.nanoTime() - startNanos));
                         },
                         notification -> notification.getType().equals(MemoryNotificationInfo.MEMORY_THRESHOLD_EXCEEDED),
                         null);
     }
 
-    private static void armThreshold(MemoryPoolMXBean pool) {
+    private static void armThreshold(MemoryPoolMXBean pool, Duration pause) {
         // A threshold of 0 disables the notification.
         pool.setUsageThreshold(
-                nextThreshold(pool.getUsage().getUsed(), pool.getUsage().getMax())
+                nextThreshold(pool.getUsage().getUsed(), pool.getUsage().getMax(), pause)
                         .orElse(0));
     }
 
     /**
-     * Returns the usage that triggers the next collection, given the usage after the last one; empty to leave it to the
+     * Returns the usage that triggers the next collection, given the usage after the last one and its pause; empty to leave it to the
      * JVM.
      */
-    static OptionalLong nextThreshold(long usedBytes, long maxBytes) {
+    static OptionalLong nextThreshold(long usedBytes, long maxBytes, Duration pause) {
         long next = usedBytes + Math.max(MIN_GROWTH_BYTES, usedBytes / 2);
-        return usedBytes > MAX_USED_BYTES || next >= maxBytes ? OptionalLong.empty() : OptionalLong.of(next);
+        return (usedBytes > SMALL_HEAP_BYTES && pause.compareTo(MAX_PAUSE) > 0) || next >= maxBytes
+                ? OptionalLong.empty()
+                : OptionalLong.of(next);
     }
 }

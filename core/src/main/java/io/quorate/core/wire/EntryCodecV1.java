@@ -58,7 +58,17 @@ public final class EntryCodecV1 {
     /** Longer encodings are not cached, because they would double the memory of entries that are in flight. */
     private static final int MAX_CACHED_BYTES = 256 << 10;
 
+    /** Above this average size of its changes, encoding an entry costs no more than copying its encoding. */
+    private static final int MAX_CACHED_BYTES_PER_CHANGE = 8 << 10;
+
     private EntryCodecV1() {}
+
+    private static boolean isWorthCaching(Entry entry, int encodedBytes) {
+        return encodedBytes <= MAX_CACHED_BYTES
+                && encodedBytes
+                        <= MAX_CACHED_BYTES_PER_CHANGE
+                                * Math.max(1, entry.changes().size());
+    }
 
     /** Returns a tight upper bound of the entry's encoded length, for batches that must stay below a limit. */
     public static long upperBoundBytes(Entry entry) {
@@ -95,7 +105,7 @@ public final class EntryCodecV1 {
         }
         int start = writer.size();
         writeFields(writer, entry);
-        if (writer.size() - start <= MAX_CACHED_BYTES) {
+        if (isWorthCaching(entry, writer.size() - start)) {
             entry.cacheEncoding(writer.toBytes(start));
         }
     }
@@ -121,7 +131,7 @@ public final class EntryCodecV1 {
     public static Entry read(ByteReader reader) {
         int start = reader.position();
         Entry entry = readFields(reader);
-        if (reader.position() - start <= MAX_CACHED_BYTES) {
+        if (isWorthCaching(entry, reader.position() - start)) {
             entry.cacheEncoding(reader.since(start));
         }
         return entry;

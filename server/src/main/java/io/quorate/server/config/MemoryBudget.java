@@ -1,6 +1,7 @@
 package io.quorate.server.config;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.quorate.core.replica.rules.WorkerSettings;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
@@ -14,8 +15,10 @@ import java.util.Optional;
  * @param tableBytes for memtables and read caches; at most MEMORY
  * @param workBytes for requests, log entries and messages in flight
  * @param storeBytes for RocksDB, outside the heap
+ * @param cacheBytes the size of memtables and read caches above which the caches are evicted
+ * @param retainedBytes for the applied entries of each replica, as part of {@code workBytes}
  */
-public record MemoryBudget(long tableBytes, long workBytes, long storeBytes) {
+public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, long cacheBytes, long retainedBytes) {
     private static final long PROCESS_OVERHEAD_BYTES = 24L << 20;
 
     /** With a smaller budget, a single value of the maximum size would not fit. */
@@ -33,13 +36,28 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes) {
 
     private static final double MAX_TABLE_FRACTION = 0.625;
 
-    /**
-     * Returns the budget of each worker in this process.
-     *
-     * @param requestedBytes MEMORY
-     */
-    public static MemoryBudget inThisProcess(int workers, long requestedBytes) throws InvalidSettingsException {
-        return of(Runtime.getRuntime().maxMemory(), machineBytes(), workers, requestedBytes);
+    /** The workers of one process divide the default caches among them, into at most this many parts. */
+    private static final int MAX_SHARING_WORKERS = 4;
+
+    /** With less room for unflushed writes, large values would arrive faster than a checkpoint makes room for them. */
+    private static final int MAX_WRITE_BUFFER_PARTS = 2;
+
+    /** Returns the budget of each worker in this process. */
+    public static MemoryBudget inThisProcess(int workers, Settings settings) throws InvalidSettingsException {
+        MemoryBudget own =
+                of(Runtime.getRuntime().maxMemory(), machineBytes(), workers, settings.bytes(Setting.MEMORY));
+        return settings.isGiven(Setting.MEMORY) ? own : own.sharedBy(workers, settings.bytes(Setting.MEMORY));
+    }
+
+    /** Limits the caches to a part of those that a worker would have in a process of its own. */
+    MemoryBudget sharedBy(int workers, long defaultBytes) {
+        int parts = Math.min(workers, MAX_SHARING_WORKERS);
+        return new MemoryBudget(
+                Math.min(tableBytes, defaultBytes / Math.min(parts, MAX_WRITE_BUFFER_PARTS)),
+                workBytes,
+                Math.min(storeBytes, MAX_STORE_BYTES / parts),
+                Math.min(cacheBytes, defaultBytes / parts),
+                retainedBytes / parts);
     }
 
     /** Returns the budget of each worker when every worker has its own process on this machine. */
@@ -66,7 +84,9 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes) {
         return new MemoryBudget(
                 tables,
                 Math.min(MAX_WORK_BYTES, share - tables),
-                Math.clamp(offHeap / STORE_DIVISOR / workers, MIN_STORE_BYTES, MAX_STORE_BYTES));
+                Math.clamp(offHeap / STORE_DIVISOR / workers, MIN_STORE_BYTES, MAX_STORE_BYTES),
+                tables,
+                WorkerSettings.STANDARD.retainedBytes());
     }
 
     /** Returns a warning if MEMORY does not fit into the heap. */

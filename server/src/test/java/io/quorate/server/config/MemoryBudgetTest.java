@@ -57,4 +57,14 @@ class MemoryBudgetTest {
                 .hasMessage("A heap of 256 MiB is too small for 20 workers. Give the JVM at least 368 MiB:"
                         + " QUORATE_JAVA_OPTS=-Xmx368m.");
     }
+
+    @Test
+    void theWorkersOfOneProcessDivideTheCachesButKeepTheirLimitsOnRequests() throws InvalidSettingsException {
+        MemoryBudget own = MemoryBudget.of(8_192 * MEBI, 24_576 * MEBI, 4, MEMORY);
+
+        assertThat(own.sharedBy(1, MEMORY)).isEqualTo(own);
+        assertThat(own.sharedBy(4, MEMORY))
+                .isEqualTo(new MemoryBudget(64 * MEBI, own.workBytes(), 24 * MEBI, 32 * MEBI, MEBI / 4))
+                .isEqualTo(own.sharedBy(20, MEMORY));
+    }
 }

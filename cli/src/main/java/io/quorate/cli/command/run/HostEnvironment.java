@@ -14,10 +14,10 @@ final class HostEnvironment {
         return "1".equals(System.getenv("QUORATE_IMAGE"));
     }
 
-    /** Warns if the heap cannot hold an explicit MEMORY, or half of the default. */
+    /** Warns if the heap cannot hold an explicit MEMORY, or half of a worker's part of the default. */
     static void warnIfLowMemory(Settings settings, MemoryBudget budget, int workersPerProcess, Output output) {
         long requestedBytes = settings.bytes(Setting.MEMORY);
-        if (settings.isGiven(Setting.MEMORY) || budget.tableBytes() < requestedBytes / 2) {
+        if (settings.isGiven(Setting.MEMORY) || budget.tableBytes() < requestedBytes / 2 / workersPerProcess) {
             budget.heapWarning(workersPerProcess, requestedBytes).ifPresent(output::note);
         }
     }

@@ -124,10 +124,9 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     }
 
     private void warnIfLowMemory(int workers, Settings settings) throws InvalidSettingsException {
-        long requestedBytes = settings.bytes(Setting.MEMORY);
         MemoryBudget budget = processes
-                ? MemoryBudget.ofProcess(workers, requestedBytes)
-                : MemoryBudget.inThisProcess(workers, requestedBytes);
+                ? MemoryBudget.ofProcess(workers, settings.bytes(Setting.MEMORY))
+                : MemoryBudget.inThisProcess(workers, settings);
         HostEnvironment.warnIfLowMemory(settings, budget, processes ? 1 : workers, output);
     }
 

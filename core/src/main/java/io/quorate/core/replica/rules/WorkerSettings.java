@@ -65,9 +65,9 @@ public record WorkerSettings(
 
     /**
      * Scales these settings to the memory available besides the memtables. Byte limits shrink in proportion, except
-     * {@code retainedBytes} and {@code appendBytes}; requests get a quarter.
+     * {@code appendBytes}; requests get a quarter.
      */
-    public WorkerSettings within(long workBytes) {
+    public WorkerSettings within(long workBytes, long retainedBytes) {
         double share = Math.min(1, (double) workBytes / STANDARD_WORK_BYTES);
         return new WorkerSettings(
                 leaseNanos,

@@ -51,8 +51,8 @@ public final class FrozenTable {
             public StoredChange get(int index) {
                 Cell cell = cells.get(index);
                 ArenaHashTable table = memTable.of(cell.space());
-                return new StoredChange(
-                        cell.space(), table.key(cell.handle()), record(MemTable.lookup(table.state(cell.handle()))));
+                Bytes key = table.key(cell.handle());
+                return new StoredChange(cell.space(), key, record(memTable.lookup(key, table.state(cell.handle()))));
             }
 
             @Override

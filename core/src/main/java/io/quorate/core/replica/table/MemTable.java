@@ -10,7 +10,10 @@ import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A memtable: the latest state of each key that changed while it was active.
  *
  * <p>Records are stored encoded, so that the garbage collector need not trace millions of long-lived objects.
+ * A large value is not copied: its record is shared with the log entry.
  */
 final class MemTable {
     /** The tombstone. No encoded record is empty. */
@@ -29,7 +33,13 @@ final class MemTable {
      */
     private static final int OVERWRITE_DIVISOR = 4;
 
+    /** The state of a key whose record is in {@link #large}. No encoded record is a single byte. */
+    private static final ByteBuffer LARGE_RECORD = ByteBuffer.allocate(1);
+
+    private static final int LARGE_VALUE_BYTES = 16 << 10;
+
     private final long seed;
+    private final Map<Bytes, Record> large = new LinkedHashMap<>();
     private final ArenaHashTable idempotencyRecords;
     private ArenaHashTable keys;
     private ArenaHashTable pages;
@@ -59,17 +69,26 @@ final class MemTable {
         if (state == null) {
             return space.isClientData() && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
         }
-        return lookup(state);
+        return lookup(key, state);
     }
 
-    static Lookup lookup(ByteBuffer state) {
-        return state.hasRemaining()
-                ? new Lookup.Found(RecordCodecV1.read(new ByteReader(state)))
-                : Lookup.Absent.ABSENT;
+    Lookup lookup(Bytes key, ByteBuffer state) {
+        return switch (state.remaining()) {
+            case 0 -> Lookup.Absent.ABSENT;
+            case 1 -> new Lookup.Found(Objects.requireNonNull(large.get(key)));
+            default -> new Lookup.Found(RecordCodecV1.read(new ByteReader(state)));
+        };
     }
 
     /** @param writer a scratch buffer */
     void put(Space space, Bytes key, Record record, ByteWriter writer, long sizeBytes) {
+        if (space == Space.KEYS && record.value().bytes().length() >= LARGE_VALUE_BYTES) {
+            keys.put(key, LARGE_RECORD);
+            large.put(key, record);
+            bytes += sizeBytes;
+            return;
+        }
+        forgetLarge(space, key);
         writer.clear();
         RecordCodecV1.write(writer, record);
         int added = of(space).put(key, writer.asBuffer());
@@ -80,7 +99,14 @@ final class MemTable {
         }
     }
 
+    private void forgetLarge(Space space, Bytes key) {
+        if (space == Space.KEYS && !large.isEmpty()) {
+            large.remove(key);
+        }
+    }
+
     void remove(Space space, Bytes key, long sizeBytes) {
+        forgetLarge(space, key);
         of(space).put(key, NO_RECORD);
         dropsCollection |= PageKeys.isId(space, key);
         bytes += sizeBytes;
@@ -89,6 +115,7 @@ final class MemTable {
     /** Removes clients' keys and pages, including those in older tables and in the store. */
     void clear(KeyRanges ranges, long sizeBytes) {
         keys = without(keys, ranges);
+        large.keySet().removeIf(ranges::contains);
         pages = without(pages, ranges);
         cleared = cleared.union(ranges);
         bytes += sizeBytes;
@@ -104,7 +131,7 @@ final class MemTable {
         NavigableMap<Bytes, Lookup> found = new TreeMap<>();
         keys.forEachFrom(from, (key, state) -> {
             if (key.startsWith(prefix)) {
-                found.put(key, lookup(state));
+                found.put(key, lookup(key, state));
             }
             return key.startsWith(prefix) && found.size() < limit;
         });
@@ -119,9 +146,12 @@ final class MemTable {
         keys.forEachFrom(from, (key, state) -> {
             if (key.startsWith(prefix)) {
                 copy.keys.put(key, state);
-                visible[0] += lookup(state) instanceof Lookup.Found(Record record) && !record.expiredAt(logTimeMillis)
-                        ? 1
-                        : 0;
+                if (lookup(key, state) instanceof Lookup.Found(Record record)) {
+                    visible[0] += record.expiredAt(logTimeMillis) ? 0 : 1;
+                    if (large.containsKey(key)) {
+                        copy.large.put(key, record);
+                    }
+                }
             }
             return key.startsWith(prefix) && visible[0] <= limit;
         });

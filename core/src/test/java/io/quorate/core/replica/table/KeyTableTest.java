@@ -8,13 +8,19 @@ import static io.quorate.core.replica.Entries.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
+import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.ByteWriter;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class KeyTableTest {
@@ -50,6 +56,30 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(ABSENT);
         assertThat(lookup("b")).isEqualTo(found("3"));
         assertThat(lookup("z")).isEqualTo(UNKNOWN);
+    }
+
+    @Test
+    void largeValuesAreSharedWithTheLogAndReplacedLikeOthers() {
+        String large = "x".repeat(20_000);
+        Change.Put shared = (Change.Put) put("a", large);
+        apply(shared, put("b", large), put("c", large), put("d", "small"));
+        apply(put("b", "small"), delete("c"), put("d", large + "d"));
+
+        assertThat(((Lookup.Found) lookup("a")).record()).isSameAs(shared.record());
+        assertThat(lookup("b")).isEqualTo(found("small"));
+        assertThat(lookup("c")).isEqualTo(ABSENT);
+        assertThat(table.unflushedBytes()).isGreaterThan(2L * large.length());
+        var request = new ScanRequest(0, Bytes.EMPTY, Bytes.EMPTY, 10, ScanRequest.MAX_BYTES, ScanDetail.VALUES);
+        ScannedPage active = table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (_, _) -> List.of());
+        assertThat(table.freeze().sorted())
+                .extracting(StoredChange::record)
+                .containsExactly(
+                        Optional.of(record(large)),
+                        Optional.of(record("small")),
+                        Optional.empty(),
+                        Optional.of(record(large + "d")));
+        assertThat(table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (_, _) -> List.of()))
+                .isEqualTo(active);
     }
 
     @Test

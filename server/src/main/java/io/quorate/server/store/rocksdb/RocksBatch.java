@@ -4,6 +4,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
+import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.ReplicaStateV3;
@@ -16,6 +17,7 @@ import org.rocksdb.WriteBatch;
 final class RocksBatch implements AutoCloseable {
     private final RocksDatabase database;
     private final WriteBatch content;
+    private final ByteWriter writer = new ByteWriter();
 
     RocksBatch(RocksDatabase database, int expectedBytes) {
         this.database = database;
@@ -24,11 +26,12 @@ final class RocksBatch implements AutoCloseable {
 
     /** Puts a record, and its expiry index entry if it has a TTL. */
     void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {
-        byte[] encoded = RecordCodecV1.toArray(record);
+        writer.clear();
+        RecordCodecV1.write(writer, record);
         put(
                 RocksFamily.of(at.space()),
                 DataKeys.of(partition, DataKeys.generation(at.space(), keyGeneration), at.key()),
-                encoded);
+                writer.toArray());
         if (record.expiresMillis() != Record.NEVER) {
             Due due = new Due(at.space(), at.key(), record.expiresMillis());
             put(RocksFamily.EXPIRY, ExpiryKeys.of(partition, keyGeneration, due), new byte[0]);

@@ -129,11 +129,16 @@ final class ResourceMonitor {
             countedEffects = effects;
             checksSinceCount = 0;
             totals = loop.core().limitMemory(options.memory().tableBytes());
+            loop.core().evict(totals.tableBytes() - options.memory().cacheBytes());
             writtenBytes = loop.core().writtenBytes();
         }
     }
 
+    /** An input while a checkpoint runs would cause another iteration and check, and so a busy loop. */
     private void checkSizes() {
+        if (!loop.core().canStartCheckpoint()) {
+            return;
+        }
         if (shouldFlush(totals.unflushedBytes())
                 || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES) / 2) {
             checkpointNanos = System.nanoTime();

@@ -89,7 +89,8 @@ public final class WorkerNode {
         WorkerCore core = new WorkerCore(
                 disk.member(),
                 disk.identity().incarnation(),
-                WorkerSettings.STANDARD.within(options.memory().workBytes()),
+                WorkerSettings.STANDARD.within(
+                        options.memory().workBytes(), options.memory().retainedBytes()),
                 Rules.STANDARD,
                 disk.lastSequence(),
                 disk.recovery(),
