@@ -52,11 +52,14 @@ public final class MaintenanceBenchmark {
             ClusterStatus before = probe.await("healthy", TIMEOUT, now -> now.isHealthy(WORKERS));
             MaintenanceBenchmark benchmark =
                     new MaintenanceBenchmark(cluster.viaFirstWorkers(WORKERS - 1), perSecond, events);
-            benchmark.measureTask(
-                    "backup",
-                    RereplicationBenchmark.mebibytes(workspace),
-                    () -> cluster.run(TIMEOUT, "backup", "start", target(workspace)));
-            cluster.run(TIMEOUT, "backup", "stop");
+            // The first one includes compiling the code for backups.
+            for (String which : List.of("first", "second")) {
+                benchmark.measureTask(
+                        which + " backup",
+                        RereplicationBenchmark.mebibytes(workspace),
+                        () -> cluster.run(TIMEOUT, "backup", "start", target(workspace) + "-" + which));
+                cluster.run(TIMEOUT, "backup", "stop");
+            }
             benchmark.measureTask("drain", RereplicationBenchmark.copiedMebibytes(workspace, before, DRAINED), () -> {
                 cluster.run(TIMEOUT, "drain", DRAINED);
                 probe.await(

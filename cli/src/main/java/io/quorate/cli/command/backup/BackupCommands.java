@@ -64,7 +64,8 @@ public final class BackupCommands extends CommandGroup {
         @Option(
                 names = "--rate",
                 paramLabel = "SIZE",
-                description = "The read rate limit of each worker for full backups, per second. Default: 32MiB.")
+                description = "The read rate limit of each worker for full backups, per second. A worker reads more"
+                        + " slowly while client writes are delayed. Default: 32MiB.")
         private @Nullable String rate;
 
         @Override

@@ -9,6 +9,7 @@ import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.port.DamagedException;
 import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupPacer;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Spool;
 import io.quorate.server.config.Setting;
@@ -52,6 +53,7 @@ final class BackupUploader {
     private final BackupSecrets secrets;
     private final StoreExecutor store;
     private final Spool spool;
+    private final BackupPacer pacer = new BackupPacer(System.nanoTime());
     private final BackgroundTask spooling;
     private final BackgroundTask uploading;
     private final BackgroundTask fullBackups;
@@ -78,6 +80,11 @@ final class BackupUploader {
         if (spool.add(partition, entry)) {
             spooling.wake();
         }
+    }
+
+    /** Records how long a write to the log took, by which full backups are paced. */
+    void logWritten(long latencyNanos) {
+        pacer.observe(latencyNanos, System.nanoTime());
     }
 
     /** Accepts a new round and returns the files uploaded so far. */
@@ -214,11 +221,11 @@ final class BackupUploader {
         }
     }
 
-    /** Enforces the plan's rate limit, with a burst of at most 100 ms. */
+    /** Enforces the paced rate, with a burst of at most 100 ms. */
     private void throttle(BackupPlan plan, int bytes) {
         long second = TimeUnit.SECONDS.toNanos(1);
-        throttleNanos =
-                Math.max(throttleNanos, System.nanoTime() - second / 10) + bytes * second / plan.bytesPerSecond();
+        long rate = pacer.bytesPerSecond(plan.bytesPerSecond(), System.nanoTime());
+        throttleNanos = Math.max(throttleNanos, System.nanoTime() - second / 10) + bytes * second / rate;
         do {
             LockSupport.parkNanos(Math.min(second, throttleNanos - System.nanoTime()));
             if (!isCurrent(plan)) {

@@ -64,6 +64,11 @@ final class WorkerLoop implements StoreExecutor.Core {
     private long timerAtNanos = Long.MAX_VALUE;
     private boolean closed;
 
+    /** The log record whose way to the disk is being timed, or 0, and when it was appended. */
+    private long timedSequence;
+
+    private long timedNanos;
+
     /**
      * A client request that is waiting for its response.
      *
@@ -131,6 +136,10 @@ final class WorkerLoop implements StoreExecutor.Core {
         if (durable.getAndSet(sequence) == 0) {
             context.runOnContext(_ -> {
                 long upTo = durable.getAndSet(0);
+                if (timedSequence != 0 && upTo >= timedSequence && backups != null) {
+                    timedSequence = 0;
+                    backups.uploader.logWritten(System.nanoTime() - timedNanos);
+                }
                 input(running -> running.durable(upTo, now()));
             });
         }
@@ -272,6 +281,10 @@ final class WorkerLoop implements StoreExecutor.Core {
         writer.clear();
         LogRecordCodecV1.write(writer, persist.record());
         long sequence = disk.append(writer.asBuffer());
+        if (timedSequence == 0) {
+            timedSequence = sequence;
+            timedNanos = System.nanoTime();
+        }
         if (sequence != persist.sequence()) {
             throw new IllegalStateException(
                     "The log assigned sequence number " + sequence + ", but the core expected " + persist.sequence());
