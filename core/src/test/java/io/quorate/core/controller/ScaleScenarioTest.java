@@ -38,6 +38,25 @@ class ScaleScenarioTest {
     }
 
     @Test
+    void severalNewWorkersReceiveReplicasAtOnceButEachOnlyTwo() {
+        TestCluster cluster = inThreeZones(15);
+        cluster.lost = directive -> directive instanceof Directive.SetLearners;
+        List<String> added = List.of("w16", "w17", "w18");
+        added.forEach(id -> cluster.add(id).zone = "z" + added.indexOf(id));
+
+        cluster.until(30_000, now -> now.balancing().size() == 2 * added.size());
+        cluster.run(2_000);
+
+        assertThat(added)
+                .allSatisfy(id -> assertThat(cluster.balancing())
+                        .filteredOn(partition -> cluster.partition(partition)
+                                .targetConfiguration()
+                                .memberOf(id)
+                                .isPresent())
+                        .hasSize(2));
+    }
+
+    @Test
     void repairsAreLimitedForEachWorkerAndNotForTheCluster() {
         int limit = ControllerRules.STANDARD.maxConcurrentRepairs();
         TestCluster cluster = inThreeZones(9);

@@ -26,8 +26,11 @@ public final class PeerLimits {
     /** The undelivered bytes of an in-process connection above which the sender gets backpressure. */
     static final long MAX_WAITING_BYTES = 1L << 20;
 
-    /** Incoming connections above this limit are closed immediately. */
-    public static final int MAX_ACCEPTED_CONNECTIONS = 1024;
+    /**
+     * Incoming connections above this limit are closed immediately. It leaves room for each node of the largest cluster to
+     * reconnect before its old connection has timed out.
+     */
+    public static final int MAX_ACCEPTED_CONNECTIONS = 2_048;
 
     /** The number of distinct log lines tracked to suppress repetitions. */
     static final int MAX_THROTTLED_LINES = 64;

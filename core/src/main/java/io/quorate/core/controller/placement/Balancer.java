@@ -15,6 +15,7 @@ import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * Rebalances a healthy cluster. Leadership returns to each partition's preferred leader, the first member of its
  * configuration, as in Kafka. Preferred leaders and replicas are then spread evenly over workers, zones and regions.
  *
- * <p>{@code maxConcurrentMoves} limits the rate, and within a region leadership moves only when the logs are equal.
+ * <p>{@code maxConcurrentMoves} limits the moves to each worker, and those of a small cluster in total. Within a region leadership moves only when the logs are equal.
  */
 public final class Balancer {
     /** One leadership transfer per this many partitions may run at once, but at least {@code maxConcurrentMoves}. */
@@ -38,6 +39,9 @@ public final class Balancer {
 
     /** The minimum age of a term before its leadership is transferred for balance. */
     private static final long TRANSFER_INTERVAL_MILLIS = 10_000;
+
+    /** At most one in this many workers receives its full number of moves, so that the others keep serving clients. */
+    private static final int WORKERS_PER_RECEIVER = 5;
 
     private static final int TOLERATED_DIFFERENCE = 1;
     private static final int MAX_PAIRS = 16;
@@ -67,7 +71,7 @@ public final class Balancer {
     }
 
     public void propose(Now now, MetadataBatch batch) {
-        if (!clusterIsStable() || !hasCapacity(batch, maxConcurrentMoves)) {
+        if (!clusterIsStable() || !hasCapacity(batch, maxConcurrentMoves * receivers())) {
             return;
         }
         List<RegisteredWorker> stable = workers.healthyWorkers().stream()
@@ -101,6 +105,16 @@ public final class Balancer {
                 && replacement.pendingRepairs().isEmpty()
                 && state.workers().values().stream()
                         .allMatch(worker -> index.replicas(worker.id()) == 0 || workers.alive(worker.member()));
+    }
+
+    /** Returns how many workers may receive replicas at once: those below the average, up to a limit, and at least one. */
+    private int receivers() {
+        IntSummaryStatistics loads =
+                state.workers().keySet().stream().mapToInt(index::replicas).summaryStatistics();
+        long underloaded = state.workers().keySet().stream()
+                .filter(worker -> index.replicas(worker) + TOLERATED_DIFFERENCE < loads.getAverage())
+                .count();
+        return (int) Math.max(1, Math.min(underloaded, loads.getCount() / WORKERS_PER_RECEIVER));
     }
 
     private boolean hasCapacity(MetadataBatch batch, int limit) {
@@ -327,6 +341,7 @@ public final class Balancer {
     private boolean movable(PartitionState partition, Member from, Member to) {
         Configuration configuration = partition.configuration();
         return partition.move().isEmpty()
+                && index.balances(to.worker()) < maxConcurrentMoves
                 && configuration.contains(from)
                 && !partition.isLedBy(from)
                 && configuration.memberOf(to.worker()).isEmpty()

@@ -17,6 +17,7 @@ public final class PartitionIndex {
         int replicas;
         int preferredLeaders;
         int repairs;
+        int balances;
     }
 
     private final Map<Integer, PartitionState> indexed = new TreeMap<>();
@@ -49,6 +50,7 @@ public final class PartitionIndex {
         for (Member member : state.allMembers()) {
             load(member.worker()).partitions.set(state.partition(), delta > 0);
             load(member.worker()).repairs += isMove(state, Move.Kind.REPAIR) ? delta : 0;
+            load(member.worker()).balances += isMove(state, Move.Kind.BALANCE) ? delta : 0;
         }
         Configuration target = state.targetConfiguration();
         for (Member member : target.members()) {
@@ -74,6 +76,11 @@ public final class PartitionIndex {
     /** Returns the number of repairs in which the worker has a role. */
     int repairs(String worker) {
         return load(worker).repairs;
+    }
+
+    /** Returns the number of rebalancing moves in which the worker has a role. */
+    int balances(String worker) {
+        return load(worker).balances;
     }
 
     int preferredLeaders(String worker) {
