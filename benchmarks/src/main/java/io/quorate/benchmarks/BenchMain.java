@@ -3,12 +3,14 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.command.CollectionsCommand;
 import io.quorate.benchmarks.command.IdleCommand;
 import io.quorate.benchmarks.command.JobsCommand;
+import io.quorate.benchmarks.command.ListingCommand;
 import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
 import io.quorate.benchmarks.command.RedisCommand;
 import io.quorate.benchmarks.command.ScaleCommand;
 import io.quorate.benchmarks.command.SizeCommand;
+import io.quorate.benchmarks.command.SteadyCommand;
 import io.quorate.benchmarks.command.UpkeepCommand;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.cli.ExitCode;
@@ -32,7 +34,9 @@ import redis.clients.jedis.exceptions.JedisException;
             RecoveryCommand.class,
             UpkeepCommand.class,
             SizeCommand.class,
-            ScaleCommand.class
+            ScaleCommand.class,
+            SteadyCommand.class,
+            ListingCommand.class
         },
         description = {
             "Runs benchmarks. 'quorate bench micro' runs the JMH microbenchmarks.",

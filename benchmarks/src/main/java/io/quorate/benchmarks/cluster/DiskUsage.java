@@ -10,11 +10,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures the files of a running cluster. */
-final class DiskUsage {
+public final class DiskUsage {
     private DiskUsage() {}
 
     /** Returns the total size of the files with this suffix, ignoring any that are deleted concurrently. */
-    static long bytes(Path directory, String suffix) {
+    public static long bytes(Path directory, String suffix) {
         AtomicLong sum = new AtomicLong();
         try {
             Files.walkFileTree(directory, new SimpleFileVisitor<>() {

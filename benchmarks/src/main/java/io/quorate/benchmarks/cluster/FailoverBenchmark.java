@@ -48,7 +48,7 @@ public final class FailoverBenchmark {
     }
 
     /** Verifies the acknowledged writes. */
-    static void check(LoadGenerator clients) {
+    public static void check(LoadGenerator clients) {
         ReadBackResult result = clients.readBack();
         if (result.lost() > 0) {
             throw new LostWriteException(result.text());

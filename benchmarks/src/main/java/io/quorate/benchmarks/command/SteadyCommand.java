@@ -1,0 +1,68 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.cluster.DiskUsage;
+import io.quorate.benchmarks.cluster.FailoverBenchmark;
+import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadGenerator;
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.load.MeasurementListener;
+import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.stores.QuorateStore;
+import io.quorate.benchmarks.stores.ResourceUsage;
+import io.quorate.benchmarks.stores.StoreKind;
+import io.quorate.benchmarks.stores.Subject;
+import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.cli.ExitCode;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate bench steady}: sustained load on far more data than fits into memory. */
+@Command(
+        name = "steady",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Fills a default cluster with values of 4 KiB, and then writes and reads random keys without a pause.",
+            "Reports the throughput and latency of each minute, and the memory and disk space in use."
+        })
+public final class SteadyCommand extends ClusterCommand {
+    private static final int WORKERS = 4;
+    private static final int VALUE_BYTES = 4 << 10;
+    private static final int MAX_FILL_MEBI = 100 << 10;
+    private static final List<Load> LOADS = List.of(Load.parse("put:64"), Load.parse("get:64"));
+    private static final Timing HALF_MINUTE = new Timing(Duration.ZERO, Duration.ofSeconds(30), 0);
+
+    @Option(
+            names = "--fill-mib",
+            paramLabel = "N",
+            defaultValue = "3072",
+            description = "MiB of values to write, each to three replicas. Default: 3072.")
+    private int fillMebi;
+
+    @Option(names = "--minutes", paramLabel = "N", defaultValue = "10", description = "The duration. Default: 10.")
+    private int minutes;
+
+    @Override
+    public Integer call() {
+        if (minutes < 1 || fillMebi < 1 || fillMebi > MAX_FILL_MEBI) {
+            throw usageError("--minutes must be at least 1, and --fill-mib between 1 and " + MAX_FILL_MEBI + ".");
+        }
+        try (Workspace workspace = workspace(fillMebi * ((1 << 20) / VALUE_BYTES), VALUE_BYTES);
+                QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.QUORATE)) {
+            progress("Writing %,d keys…".formatted(workspace.keys()));
+            LoadGenerator clients = cluster.generator(Subject.QUORATE);
+            clients.fill();
+            for (int minute = 1; minute <= minutes; minute++) {
+                for (Load load : LOADS) {
+                    LoadResult result = clients.run(load, HALF_MINUTE, MeasurementListener.NONE);
+                    long memoryMebi = new ResourceUsage(cluster.processes()).memoryBytes() >> 20;
+                    output.print("%2d  %s   %,d MiB".formatted(minute, result.text(), memoryMebi), result);
+                }
+            }
+            progress("%,d MiB on disk".formatted(DiskUsage.bytes(cluster.data(), "") >> 20));
+            FailoverBenchmark.check(clients);
+        }
+        return ExitCode.OK;
+    }
+}
