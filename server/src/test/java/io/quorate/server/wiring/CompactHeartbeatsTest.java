@@ -13,7 +13,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerRole;
-import io.quorate.server.wiring.controller.IdleHeartbeats;
+import io.quorate.server.wiring.controller.HeartbeatCache;
 import io.quorate.server.wiring.worker.CompactHeartbeats;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class CompactHeartbeatsTest {
     private HeartbeatResponse response = heardAs(0, false);
 
     private final CompactHeartbeats worker = new CompactHeartbeats((_, message) -> linked && toController.add(message));
-    private final IdleHeartbeats controller = new IdleHeartbeats(
+    private final HeartbeatCache controller = new HeartbeatCache(
             (heartbeat, callback) -> {
                 received.add(heartbeat);
                 callback.accept(response);

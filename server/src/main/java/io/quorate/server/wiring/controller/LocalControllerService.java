@@ -38,7 +38,7 @@ final class LocalControllerService implements ControllerService {
     private final ControllerOptions options;
     private final Supplier<Optional<String>> activeController;
     private final Supplier<Software> software;
-    private final IdleHeartbeats idleWorkers;
+    private final HeartbeatCache idleWorkers;
     private final AccessChangeQueue accessChanges;
 
     /** @param activeController supplies the HTTP address of the active controller, if known */
@@ -53,7 +53,7 @@ final class LocalControllerService implements ControllerService {
         this.software = software;
         this.accessChanges = new AccessChangeQueue(
                 this::access, (rules, callback) -> submit(new AdminRequest.SetAccess(rules), callback));
-        this.idleWorkers = new IdleHeartbeats(loop::heartbeat, loop::send);
+        this.idleWorkers = new HeartbeatCache(loop::heartbeat, loop::send);
     }
 
     @Override

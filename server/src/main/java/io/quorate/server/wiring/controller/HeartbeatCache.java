@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Caches each worker's last full heartbeat, so that a worker without news can send compact heartbeats over its peer
  * connection instead. Confined to the controller's event loop.
  */
-public final class IdleHeartbeats {
+public final class HeartbeatCache {
     /** Handles a full heartbeat. */
     public interface Listener {
         void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
@@ -32,7 +32,7 @@ public final class IdleHeartbeats {
     /**
      * @param link sends a message to a worker
      */
-    public IdleHeartbeats(Listener listener, BiConsumer<String, Message> link) {
+    public HeartbeatCache(Listener listener, BiConsumer<String, Message> link) {
         this.listener = listener;
         this.link = link;
     }
