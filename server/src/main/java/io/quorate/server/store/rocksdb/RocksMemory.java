@@ -1,7 +1,9 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.StoreOpenException;
+import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Priority;
 import org.rocksdb.WriteBufferManager;
 
 /**
@@ -11,6 +13,9 @@ import org.rocksdb.WriteBufferManager;
  */
 public final class RocksMemory implements AutoCloseable {
     private static final int CACHE_SHARD_BITS = 2;
+
+    /** RocksDB's threads serve the whole process, but it would start only as many as one store needs. */
+    private static final int STORES_PER_PROCESS = 4;
 
     private final RocksSettings settings;
     private final LRUCache cache;
@@ -25,6 +30,9 @@ public final class RocksMemory implements AutoCloseable {
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
         RocksLibrary.load();
+        Env.getDefault()
+                .setBackgroundThreads(STORES_PER_PROCESS, Priority.HIGH)
+                .setBackgroundThreads(STORES_PER_PROCESS * (settings.backgroundJobs() - 1), Priority.LOW);
         return new RocksMemory(settings);
     }
 

@@ -9,6 +9,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -24,6 +25,10 @@ final class RocksOptions implements AutoCloseable {
     private static final long FILE_BYTES = 32L << 20;
     private static final long BLOCK_BYTES = 8L << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
+
+    /** At the default level of 3, compactions of barely compressible values fall behind the writes. */
+    private static final int ZSTD_LEVEL = 1;
+
     private static final int OPEN_FILES = 256;
     private static final long INFO_LOG_BYTES = 1L << 20;
     private static final int INFO_LOG_FILES = 2;
@@ -80,7 +85,10 @@ final class RocksOptions implements AutoCloseable {
             case DATA, IDEMPOTENCY, EXPIRY ->
                 options(memory, RECORDS_BUFFER_BYTES)
                         .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                        .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
+                        .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
+                        .setBottommostCompressionOptions(track(new CompressionOptions())
+                                .setLevel(ZSTD_LEVEL)
+                                .setEnabled(true));
             case META -> options(memory, META_BUFFER_BYTES).setCompressionType(CompressionType.NO_COMPRESSION);
         };
     }

@@ -8,12 +8,18 @@ package io.quorate.server.store.rocksdb;
  * @param backgroundJobs the concurrent flushes and compactions of one store, at least 2
  */
 public record RocksSettings(long cacheBytes, long writeBufferBytes, int backgroundJobs) {
+    /**
+     * One flush and two compactions. Each checkpoint adds a file to every column family, so RocksDB would stop all writes
+     * if the small families had to wait for a long compaction of the data.
+     */
+    private static final int BACKGROUND_JOBS = 3;
+
     /** The settings at the maximum memory budget of a store. */
     public static final RocksSettings DEFAULT = within(96L << 20);
 
     /** Returns settings for a memory budget, of which memtables may use two thirds. */
     public static RocksSettings within(long bytes) {
-        return new RocksSettings(bytes, bytes / 3 * 2, 2);
+        return new RocksSettings(bytes, bytes / 3 * 2, BACKGROUND_JOBS);
     }
 
     public RocksSettings {
