@@ -72,9 +72,9 @@ public final class BackupPacer {
             usualNanos += WEIGHT * (worstNanos - usualNanos);
             bytesPerSecond = MIN_BYTES_PER_SECOND;
         } else {
-            boolean isSlow = worstNanos > Math.max(TOLERATED_NANOS, TOLERATED_FACTOR * usualNanos);
-            bytesPerSecond =
-                    Math.max(MIN_BYTES_PER_SECOND, Math.min(limit, bytesPerSecond * (isSlow ? DECREASE : INCREASE)));
+            boolean isSlow = worstNanos > Math.max((double) TOLERATED_NANOS, TOLERATED_FACTOR * usualNanos);
+            bytesPerSecond = Math.max(
+                    MIN_BYTES_PER_SECOND, Math.min((double) limit, bytesPerSecond * (isSlow ? DECREASE : INCREASE)));
         }
         windowStartNanos = nowNanos;
         worstNanos = 0;
