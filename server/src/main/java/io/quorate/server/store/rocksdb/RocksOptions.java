@@ -26,7 +26,7 @@ final class RocksOptions implements AutoCloseable {
     private static final long BLOCK_BYTES = 8L << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
 
-    /** At the default level of 3, compactions of barely compressible values fall behind the writes. */
+    /** Faster than the default level of 3, because compaction limits the sustained write rate. */
     private static final int ZSTD_LEVEL = 1;
 
     private static final int OPEN_FILES = 256;
