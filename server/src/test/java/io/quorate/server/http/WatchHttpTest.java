@@ -88,6 +88,12 @@ class WatchHttpTest {
                 .findFirst();
     }
 
+    /** Waits until the open watch has polled every partition, so that no late poll is taken for the next watch's. */
+    private void discardPolls() {
+        Waiting.until(() -> worker.watches.size() == PARTITIONS);
+        worker.watches.clear();
+    }
+
     private void onLoop(Runnable step) {
         fixture.onWorkerLoop(step);
     }
@@ -160,14 +166,14 @@ class WatchHttpTest {
         String first = line(1);
         assertThat(first).startsWith("{\"event\":\"put\",\"key\":\"a\",\"revision\":\"3-11\"");
         String position = first.replaceAll(".*\"position\":\"([^\"]*)\".*", "$1");
-        worker.watches.clear();
+        discardPolls();
 
         collect(watch("/watch?from=" + position));
         Waiting.until(() -> waits(0).isPresent());
         assertThat(waits(0).orElseThrow().request())
                 .returns(Optional.of(new Revision(3, 11)), WatchRequest::after)
                 .returns(1, WatchRequest::items);
-        worker.watches.clear();
+        discardPolls();
 
         collect(watch("/watch", "Last-Event-ID", position));
         Waiting.until(() -> waits(0).isPresent());
@@ -181,6 +187,7 @@ class WatchHttpTest {
         HttpResponse<Stream<String>> response = answer.join();
         assertThat(response.statusCode()).isEqualTo(410);
         assertThat(response.body().findFirst().orElseThrow()).contains("urn:quorate:problem:position-gone");
+        Waiting.until(() -> waits(1).isPresent());
         worker.watches.clear();
 
         collect(watch("/watch", "Accept", "application/x-ndjson"));
