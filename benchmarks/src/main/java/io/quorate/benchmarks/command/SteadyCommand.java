@@ -30,14 +30,15 @@ public final class SteadyCommand extends ClusterCommand {
     private static final int WORKERS = 4;
     private static final int VALUE_BYTES = 4 << 10;
     private static final int MAX_FILL_MEBI = 100 << 10;
+    private static final Duration MAX_COMPACTION_WAIT = Duration.ofMinutes(3);
     private static final List<Load> LOADS = List.of(Load.parse("put:64"), Load.parse("get:64"));
     private static final Timing HALF_MINUTE = new Timing(Duration.ZERO, Duration.ofSeconds(30), 0);
 
     @Option(
             names = "--fill-mib",
             paramLabel = "N",
-            defaultValue = "3072",
-            description = "MiB of values to write, each to three replicas. Default: 3072.")
+            defaultValue = "3840",
+            description = "MiB of values to write, each to three replicas. Default: 3840.")
     private int fillMebi;
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "10", description = "The duration. Default: 10.")
@@ -53,6 +54,8 @@ public final class SteadyCommand extends ClusterCommand {
             progress("Writing %,d keys…".formatted(workspace.keys()));
             LoadGenerator clients = cluster.generator(Subject.QUORATE);
             clients.fill();
+            progress("Waiting for compactions to finish…");
+            new ResourceUsage(cluster.processes()).awaitIdle(MAX_COMPACTION_WAIT);
             for (int minute = 1; minute <= minutes; minute++) {
                 for (Load load : LOADS) {
                     LoadResult result = clients.run(load, HALF_MINUTE, MeasurementListener.NONE);

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.stores;
 
+import java.time.Duration;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.cli.Pause;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
  */
 public final class ResourceUsage implements MeasurementListener {
     private static final long POLL_MILLIS = 200;
-    private static final int MAX_POLLS = 25;
+    private static final Duration DEFAULT_WAIT = Duration.ofSeconds(5);
 
     /** Servers that use less than a tenth of a core count as idle. */
     private static final long IDLE_MICROS = POLL_MILLIS * 1_000 / 10;
@@ -52,8 +53,12 @@ public final class ResourceUsage implements MeasurementListener {
 
     /** Waits up to five seconds for the servers to finish their background work. */
     public void awaitIdle() {
+        awaitIdle(DEFAULT_WAIT);
+    }
+
+    public void awaitIdle(Duration limit) {
         long before = cpuMicros();
-        for (int i = 0; i < MAX_POLLS && Pause.millis(POLL_MILLIS); i++) {
+        for (int i = 0; i < limit.toMillis() / POLL_MILLIS && Pause.millis(POLL_MILLIS); i++) {
             long now = cpuMicros();
             if (now - before <= IDLE_MICROS) {
                 return;

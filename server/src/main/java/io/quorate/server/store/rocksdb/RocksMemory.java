@@ -14,6 +14,9 @@ import org.rocksdb.WriteBufferManager;
 public final class RocksMemory implements AutoCloseable {
     private static final int CACHE_SHARD_BITS = 2;
 
+    /** The share of the cache in which data blocks do not evict indexes and filters. */
+    private static final double INDEX_CACHE_SHARE = 0.5;
+
     /** RocksDB's threads serve the whole process, but it would start only as many as one store needs. */
     private static final int STORES_PER_PROCESS = 4;
 
@@ -23,7 +26,7 @@ public final class RocksMemory implements AutoCloseable {
 
     private RocksMemory(RocksSettings settings) {
         this.settings = settings;
-        this.cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS);
+        this.cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_CACHE_SHARE);
         this.writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
     }
 

@@ -13,6 +13,7 @@ import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
@@ -98,7 +99,12 @@ final class RocksOptions implements AutoCloseable {
                 .setBlockCache(memory.cache())
                 .setBlockSize(BLOCK_BYTES)
                 .setFilterPolicy(bloom)
+                // A whole index or filter that misses the cache would be read from its file for a single key.
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
                 .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
         return track(new ColumnFamilyOptions())
                 .setWriteBufferSize(bufferBytes)
