@@ -1,18 +1,20 @@
 /** The page of the lab: a lesson above, and below it the same run under two sets of rules. */
 
 import { html, render, useMemo, useState } from "/ui/vendor/htm-preact-standalone.js";
-import { Chapter, NewStop } from "./dialogs.js";
+import { availabilityAt } from "./availability.js";
+import { Chapter, LeaveLesson, NewStop } from "./dialogs.js";
 import { countUpTo, during, seconds } from "./film.js";
 import { Guide } from "./guide.js";
 import { Menu, running } from "./menu.js";
 import { ask, calm, Player } from "./player.js";
 import { Legend, Stage } from "./stage.js";
 import { TimeLine } from "./timeline.js";
-import { breachAt, Evidence, Verdict } from "./verdict.js";
+import { breachAt, Evidence, lossAt, Verdict } from "./verdict.js";
 
 const OWN_RUN = "clicks=0.write.w1";
 const SPEEDS = [["Auto", 0], ["1/1000", 0.001], ["1/200", 0.005], ["1/100", 0.01], ["1/10", 0.1], ["Real", 1], ["10×", 10]];
 const SENTENCES = 3;
+const SIMPLE = "A simple store";
 
 /** The rules whose absence the clicks of this page can show. A link may name any other plant. */
 const RIVALS = {
@@ -34,28 +36,32 @@ function App({ player }) {
   }, []);
   const { run, pace } = player;
   const time = calm.matches && player.moves ? pace.marks[countUpTo(pace.marks, player.time) - 1].at : player.time;
-  const titles = ["Quorate", RIVALS[run?.beside] ?? run?.beside];
+  const titles = ["Quorate", run?.detail.revealedAt > 0 ? SIMPLE : (RIVALS[run?.beside] ?? run?.beside)];
+  const isAlone = time < run?.detail.revealedAt;
+  const inFront = isAlone ? 1 : front % run?.films.length;
   return html`
     ${useMemo(() => html`<${Header} player=${player} />`, [run])}
-    ${player.notice && html`<p class="banner" role="alert">${player.notice} ${!run && html`<a href="/">Open the first lesson</a>`}</p>`}
+    ${player.notice && html`<p class="banner" role="alert">${player.notice} ${!run && html`<a href="#">Open the first lesson</a>`}</p>`}
     <main aria-busy=${player.pending > 0} data-time=${time}>
       ${!run && !player.notice && html`<p class="muted">Running the simulation…</p>`}
       ${run && html`
         <${Guide} key=${player.lesson?.name} player=${player} />
         <${Controls} player=${player} />
-        <div class="tabs">${run.films.map((film, side) => html`
-          <button aria-pressed=${side === front % run.films.length} class=${breachAt(film, time) ? "wrong" : ""} onClick=${() => setFront(side)}>
+        <${Legend} hidden=${run.detail.hidden} isAlone=${isAlone} />
+        <div class="tabs">${run.films.map((film, side) => !isAlone && html`
+          <button aria-pressed=${side === inFront} class=${breachAt(film, time) ? "wrong" : ""} onClick=${() => setFront(side)}>
             ${breachAt(film, time) ? "✗" : "✓"} ${titles[side]}
           </button>`)}
         </div>
-        <div class="panes">${run.films.map((film, side) => html`
-          <section class="card pane ${side === front % run.films.length ? "front" : ""}" aria-label=${titles[side]}>
+        <div class="panes">${run.films.map((film, side) => (side > 0 || !isAlone) && html`
+          <section class="card pane ${side === inFront ? "front" : ""}" aria-label=${titles[side]}>
             <${Pane} player=${player} film=${film} side=${side} time=${Math.min(time, film.end)} open=${open} />
           </section>`)}
         </div>`}
-      ${useMemo(() => run && html`<${Legend} /><${Particulars} player=${player} open=${open} />`, [run])}
+      ${useMemo(() => run && html`<${Particulars} player=${player} open=${open} />`, [run])}
     </main>
-    ${dialog && html`<${dialog.kind} ...${dialog} player=${player} onClose=${() => open(null)} />`}`;
+    ${dialog && html`<${dialog.kind} ...${dialog} player=${player} onClose=${() => open(null)} />`}
+    ${!dialog && player.leaving && html`<${LeaveLesson} player=${player} />`}`;
 }
 
 function Header({ player }) {
@@ -75,7 +81,7 @@ function Header({ player }) {
     <select aria-label="Lesson" value=${player.lesson ? `lesson=${player.lesson.name}` : ""} onChange=${choose}>
       ${!player.lesson && html`<option value="">${player.replays ? "A simulation run" : "Your own run"}</option>`}
       ${player.about.lessons.map(({ name, title }, n) => html`<option value="lesson=${name}">${n + 1}. ${title}</option>`)}
-      <option value=${OWN_RUN}>A fresh cluster, no lesson</option>
+      ${!player.about.exported && html`<option value=${OWN_RUN}>A fresh cluster, no lesson</option>`}
     </select>
     <button onClick=${copy} aria-live="polite">${copied && copied === player.run ? "Copied" : "Copy link"}</button>
   </header>`;
@@ -94,7 +100,7 @@ function Controls({ player }) {
         ${SPEEDS.map(([name, speed]) => html`<option value=${speed}>${name} speed</option>`)}
       </select>`, [runs])}
     <p class="clock"><b class="numbers">${seconds(player.time)}</b> <span class="muted">${state}</span></p>
-    ${!player.replays && html`<div class="asks">
+    ${player.takesClicks && html`<div class="asks">
       <button onClick=${() => player.click(`write.${there()[0]}`)}>Write</button>
       <button title="Reads the key at every running worker" onClick=${() => player.click(...there().map((id) => `read.${id}`))}>Read all</button>
     </div>`}
@@ -102,13 +108,14 @@ function Controls({ player }) {
 }
 
 function Pane({ player, film, side, time, open }) {
-  const onPick = useMemo(() => !player.replays && ((targets, event) => open({ kind: Menu, targets, near: event.currentTarget })), [film]);
+  const onPick = useMemo(() => player.takesClicks && ((targets, event) => open({ kind: Menu, targets, near: event.currentTarget })), [film]);
   const said = countUpTo(film.remarks, time);
   const hurries = player.moves && (player.speed || player.pace.timeOf(player.pace.positionOf(time) + 1) - time) > 0.05;
-  const judged = [film, countUpTo(film.calls, time), during(film.calls, time).length, breachAt(film, time), time === film.end];
+  const availability = availabilityAt(film, time);
+  const judged = [film, availability.join(), lossAt(film, time), countUpTo(film.calls, time), during(film.calls, time).length, breachAt(film, time), time === film.end];
   return html`
     ${useMemo(() => html`<${Title} player=${player} side=${side} />`, [film])}
-    ${useMemo(() => html`<${Verdict} film=${film} time=${time} replays=${player.replays} />`, judged)}
+    ${useMemo(() => html`<${Verdict} film=${film} time=${time} replays=${player.replays} availability=${availability} />`, judged)}
     <${Stage} film=${film} time=${time} hurries=${hurries} onPick=${onPick} />
     ${useMemo(() => html`<ol class="sentences" aria-live=${player.moves ? "off" : "polite"}>
       ${film.remarks.slice(Math.max(0, said - SENTENCES), said).map((remark) => html`<li key=${remark} class=${remark.topic}>
@@ -125,8 +132,16 @@ function Title({ player, side }) {
   if (side === 0) {
     return html`<div class="title"><h2>Quorate</h2><p class="hint">The production code, on simulated machines</p></div>`;
   }
+  if (player.run.detail.revealedAt > 0) {
+    return html`<div class="title"><h2>${SIMPLE}</h2><p class="hint">Each machine answers from its own disk</p></div>`;
+  }
+  const choose = ({ target }) => {
+    const chosen = target.value;
+    target.value = beside;
+    player.depart(() => player.vary("beside", chosen));
+  };
   return html`<div class="title">
-    <select aria-label="Store to compare with" value=${beside} disabled=${player.replays} onChange=${({ target }) => player.vary("beside", target.value)}>
+    <select aria-label="Store to compare with" value=${beside} disabled=${!player.takesClicks} onChange=${choose}>
       ${Object.entries({ ...RIVALS, [beside]: RIVALS[beside] ?? beside }).map(([name, title]) => html`<option value=${name}>${title}</option>`)}
     </select>
     <p class="hint">${wrong ? `Quorate, but ${wrong}` : "A simpler store: no leader, no terms, no log"}</p>
@@ -136,7 +151,7 @@ function Title({ player, side }) {
 function Particulars({ player, open }) {
   const field = (label, name, value) => html`<label>${label} <input inputmode="numeric" value=${value} onChange=${({ target }) => player.vary(name, target.value.trim())} /></label>`;
   return html`<div class="particulars">
-    ${player.replays ? field("Partition", "partition", player.link.get("partition") ?? 0) : html`
+    ${player.replays ? field("Partition", "partition", player.link.get("partition") ?? 0) : player.takesClicks && html`
       <button onClick=${() => open({ kind: NewStop })}>Add a stop here…</button>
       ${field("Seed", "seed", player.run.seed)}`}
     <p class="hint">Build ${player.about.build}, traces <code class="traces">${player.run.films.map((film) => film.trace).join(" ")}</code></p>

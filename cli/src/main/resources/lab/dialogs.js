@@ -2,6 +2,7 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from "/ui/vendor/htm-preact-standalone.js";
 import { ask } from "./player.js";
+import { RULES } from "./rules.js";
 
 const MARGIN = 8;
 
@@ -28,7 +29,7 @@ export function Dialog({ title, near, onClose, onSubmit, children }) {
   </dialog>`;
 }
 
-/** The chapter of the manual that has a rule. */
+/** A rule, explained for a student, and the chapter of the manual that has it. */
 export function Chapter({ rule, onClose }) {
   const [lines, setLines] = useState([""]);
   const name = `**${rule}.**`;
@@ -39,9 +40,23 @@ export function Chapter({ rule, onClose }) {
       .catch((failure) => setLines(["", failure.message]));
   }, []);
   const inline = (line) => line.replace(/ \(`\w+`\)/g, "").replace(/\[(.*?)\]\(.*?\)/g, "$1").replaceAll("`", "").split(/\*+/).map((piece, n) => (n % 2 ? html`<b>${piece}</b>` : piece));
-  return html`<${Dialog} title="The protocol: ${lines[0]}" onClose=${onClose}>
-    <p class="hint">From docs/protocol.md. N is the number of replicas, W the write quorum, and F = N − W + 1 the fence quorum that an election needs.</p>
-    ${lines.slice(1).map((line) => html`<p class=${line.includes(name) ? "at-work" : ""}>${inline(line)}</p>`)}
+  return html`<${Dialog} title="Rule: ${rule}" onClose=${onClose}>
+    <p class="at-work">${RULES[rule].explanation}</p>
+    <p><b>In Raft:</b> ${RULES[rule].raft}</p>
+    <details>
+      <summary>The specification's wording</summary>
+      <p class="hint">From “${lines[0]}” in docs/protocol.md. N is the number of replicas, W the write quorum, and F = N − W + 1 the fence quorum that an election needs.</p>
+      ${lines.slice(1).map((line) => html`<p class=${line.includes(name) ? "at-work" : ""}>${inline(line)}</p>`)}
+    </details>
+  <//>`;
+}
+
+export function LeaveLesson({ player }) {
+  const { leaving } = player;
+  const stay = () => player.set({ leaving: null });
+  return html`<${Dialog} title="Leave the lesson?" onClose=${stay} onSubmit=${({ submitter }) => submitter.value === "leave" && leaving()}>
+    <p>This action starts a run of your own from here, with all details shown. You can restart the lesson from the list at the top.</p>
+    <p><button value="stay">Stay in the lesson</button> <button class="primary" value="leave">Leave the lesson</button></p>
   <//>`;
 }
 

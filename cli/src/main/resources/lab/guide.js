@@ -25,11 +25,15 @@ export function Guide({ player }) {
     player.play();
   };
   const isLast = stop?.choices.length === 0;
+  const isPlayingOn = player.lesson && !player.stop && !isLast && place >= 0;
+  const chosen = stop?.choices[guesses[place]];
+  const textOf = ({ text }) => (player.takesClicks ? text : text.replace(/ Your turn.*/, ""));
   return html`<section class="card guide ${player.stop ? "waits" : ""}" aria-label="Guide">
     <p role="status" tabindex="-1" ref=${words}>
       ${stop && html`<span class="progress numbers">${stops.indexOf(stop) + 1}/${stops.length}</span> `}
-      <${Outcome} question=${stops[place - 1]} guess=${guesses[place - 1]} />
-      ${stop?.text ?? (player.replays ? REPLAY : INVITATION)}
+      ${isPlayingOn ? `${chosen ? `You chose “${chosen}”. ` : ""}Watch what happens.` : html`
+        <${Outcome} question=${stops[place - 1]} guess=${guesses[place - 1]} />
+        ${stop ? textOf(stop) : player.replays ? REPLAY : INVITATION}`}
     </p>
     <div class="choices">
       ${player.stop?.choices.map((choice, n) => html`<button key=${place + choice} class="primary" onClick=${() => choose(n)}>${choice}</button>`)}

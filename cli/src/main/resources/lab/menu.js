@@ -21,7 +21,7 @@ export function Menu({ player, targets, near, onClose }) {
 
 function groupsOf({ run, time, clicks }, id, other) {
   const [film] = run.films;
-  const { cut, slow } = sceneAt(film.cluster, time);
+  const { cut, slow, up } = sceneAt(film.cluster, time);
   const troubled = [...cut, ...slow].some((line) => line.includes(id) && line.includes(other ?? id));
   const of = (worker, group) => group.map((item) => item && [item[0], `${item[1]}.${worker}`]);
   if (other) {
@@ -37,7 +37,7 @@ function groupsOf({ run, time, clicks }, id, other) {
   }
   const lines = [["Cut all links", "isolate"], troubled && ["Repair all links", "reconnect"]];
   if (id === CONTROLLER) {
-    return [of(id, lines)];
+    return [of(id, [up ? ["Kill", "kill"] : ["Start", "start"]]), of(id, lines)];
   }
   const { state, diskFull, diskSlow } = sceneAt(film.workers[id], time);
   const hasBackup = clicks.findLast((click) => new RegExp(`(copy|old|lose)-disk.${id}`).test(click))?.includes("copy");

@@ -3,6 +3,7 @@
  * link again. As runs repeat exactly, only what follows the click changes.
  */
 
+import { simplified } from "./detail.js";
 import { countUpTo, paceOf } from "./film.js";
 
 /** A stop comes this much before the clicks of its millisecond. */
@@ -14,7 +15,18 @@ const LONGEST_FRAME_MILLIS = 100;
 
 export const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
+/** In an export, the responses of the server are part of the page. */
+const exported = JSON.parse(document.getElementById("responses")?.textContent ?? "null");
+
 export async function ask(path) {
+  if (exported) {
+    const [name, query] = path.split("?");
+    const body = exported[query ? `lesson=${new URLSearchParams(query).get("lesson")}` : name];
+    if (body === undefined) {
+      throw new Error("This copy of the lab plays only its lessons. Open other links with “quorate lab”.");
+    }
+    return new Response(body);
+  }
   const response = await fetch(path).catch(() => {
     throw new Error("The lab is not responding. Restart it with “quorate lab”; this run is saved in the URL.");
   });
@@ -38,6 +50,8 @@ export class Player {
   speed = 0;
   /** Whether time stands still for a menu. */
   held = false;
+  /** An action that would end the lesson, while the user is asked to confirm it. */
+  leaving = null;
   notice = "";
   /** How many changes of the link wait for their run. */
   pending = 0;
@@ -59,6 +73,11 @@ export class Player {
     return this.link.has("simulate");
   }
 
+  /** Whether the run can be changed. */
+  get takesClicks() {
+    return !this.replays && !exported;
+  }
+
   /** The stop at which it waits. */
   get stop() {
     return this.run.stops.find((stop) => momentOf(stop) === this.time);
@@ -70,7 +89,7 @@ export class Player {
   }
 
   get moves() {
-    return this.run !== null && this.playing && !this.held && this.pending === 0 && !this.stop && !this.rests;
+    return this.run !== null && this.playing && !this.held && !this.leaving && this.pending === 0 && !this.stop && !this.rests;
   }
 
   /** The clicks up to now. */
@@ -102,12 +121,21 @@ export class Player {
   click(...actions) {
     const at = () => Math.ceil(this.time);
     const stops = () => (this.lesson ? [] : this.run.stops.filter((stop) => momentOf(stop) <= this.time));
-    this.#load(() => this.#own([...this.clicks, ...actions.map((action) => `${at()}.${action}`)], stops()), () => ({ time: at(), seen: 0 }));
+    this.depart(() => this.#load(() => this.#own([...this.clicks, ...actions.map((action) => `${at()}.${action}`)], stops()), () => ({ time: at(), seen: 0 })));
+  }
+
+  /** Runs an action that starts a run of the user's own. Before the end of a lesson, that needs a confirmation. */
+  depart(action) {
+    if (this.lesson && this.time < momentOf(this.run.stops.at(-1))) {
+      this.set({ leaving: action });
+    } else {
+      action();
+    }
   }
 
   addStop(text) {
     const stop = { at: Math.floor(this.time) + 1, text };
-    this.#load(() => this.#own(this.run.clicks, [...(this.lesson ? [] : this.run.stops), stop]), () => ({ time: momentOf(stop) }));
+    this.depart(() => this.#load(() => this.#own(this.run.clicks, [...(this.lesson ? [] : this.run.stops), stop]), () => ({ time: momentOf(stop) })));
   }
 
   /** The same clicks with another seed, other rules or another partition. */
@@ -153,7 +181,7 @@ export class Player {
     const wanted = speed ? time + passed * speed : pace.timeOf(pace.positionOf(time) + passed);
     this.set({ time: Math.min(Math.max(wanted, time), this.#nextStop()) });
     const until = Math.min(this.about.longest, Math.round(2 * pace.end));
-    if (!this.replays && pace.end - time < RESERVE_MILLIS && until > Number(this.link.get("until"))) {
+    if (this.takesClicks && pace.end - time < RESERVE_MILLIS && until > Number(this.link.get("until"))) {
       this.vary("until", until);
     }
   }
@@ -175,7 +203,7 @@ export class Player {
           `This link is from build ${build}, but this lab is build ${this.about.build}. The same seed may produce a different run.`;
         link.set("build", build);
         const text = link.toString().replaceAll("%2C", ",");
-        const run = await (await ask(`/lab/api/run?${text}`)).json();
+        const run = simplified(await (await ask(`/lab/api/run?${text}`)).json());
         history.replaceState(null, "", `#${text}`);
         this.set({ link, run, pace: paceOf(run.films, run.stops), notice, ...changesOf(run), pending: this.pending - 1 });
       } catch (failure) {

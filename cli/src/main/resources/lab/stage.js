@@ -44,7 +44,9 @@ function layoutOf(workers) {
 export function Stage({ film, time, hurries, onPick }) {
   const layout = useMemo(() => layoutOf(Object.keys(film.workers)), [film]);
   const cluster = sceneAt(film.cluster, time);
-  const flights = during(film.flights, time).filter((flight) => !(hurries && flight.routine));
+  const flights = during(film.flights, time).filter((flight) => !((hurries || film.hidden.includes("controller")) && flight.routine));
+  const isPlain = film.hidden.includes("controller");
+  const isShown = (id) => !isPlain || cluster.members.includes(id);
   const node = (id) => ({ "data-node": id, disabled: !onPick, "aria-haspopup": "dialog", onClick: (event) => onPick([id], event) });
   const begun = countUpTo(film.calls, time);
   const call = film.calls[begun - 1];
@@ -54,18 +56,21 @@ export function Stage({ film, time, hurries, onPick }) {
     ${useMemo(() => html`<button class="node client" ...${node(CLIENT)}>
       <b>client</b> ${call && html`<span>${call.text} at ${together.map(({ worker }) => worker).join(", ")} → <b>${answer}</b></span>`}
     </button>`, [call, answer, film])}
-    ${layout.workers.map((id) => html`<${Worker} key=${id} id=${id} film=${film} time=${time} cluster=${cluster} box=${layout.box} node=${node} />`)}
+    ${layout.workers.filter(isShown).map((id) => html`<${Worker} key=${id} id=${id} film=${film} time=${time} cluster=${cluster} box=${layout.box} node=${node} />`)}
     ${useMemo(() => html`
-      <button class="node controller" ...${node(CONTROLLER)}><b>controller</b> <span>${opinionOf(cluster)}</span></button>
-      ${layout.pairs.map((pair) => html`<${Line} pair=${pair} layout=${layout} cluster=${cluster} onPick=${onPick} />`)}`, [cluster])}
+      ${!isPlain && html`<button class="node controller ${cluster.up ? "" : "down"}" ...${node(CONTROLLER)}>
+        <b>controller</b> <span>${opinionOf(cluster, !film.hidden.includes("terms"))}</span>
+      </button>`}
+      ${layout.pairs.filter((pair) => pair.every(isShown)).map((pair) => html`<${Line} pair=${pair} layout=${layout} cluster=${cluster} onPick=${onPick} />`)}`, [cluster])}
     <div class="flights" aria-hidden="true">${flights.map((flight) => html`<${Flight} key=${flight} flight=${flight} time=${time} layout=${layout} />`)}</div>
   </div>`;
 }
 
-function opinionOf({ active, term, leader, members, suspected, down }) {
-  const plan = term === 0 ? `replicas: ${members.toSorted().join(", ") || "none"}` : `term ${term}, ${leader ? `${leader} leads` : "electing"}`;
+function opinionOf({ up, active, term, leader, stuck, members, suspected, down }, showsTerms) {
+  const leadership = leader ? `${leader} leads` : stuck ? "cannot elect a leader" : "electing";
+  const plan = term === 0 ? `replicas: ${members.toSorted().join(", ") || "none"}` : `${showsTerms ? `term ${term}, ` : ""}${leadership}`;
   const doubts = [suspected.length > 0 && `suspects ${suspected.join(", ")}`, down.length > 0 && `${down.join(", ")} down`];
-  return active ? [plan, ...doubts].filter(Boolean).join("; ") : "none is active";
+  return active ? [plan, ...doubts].filter(Boolean).join("; ") : up ? "none is active" : "down";
 }
 
 function Worker({ id, film, time, cluster, box, node }) {
@@ -78,6 +83,7 @@ function Worker({ id, film, time, cluster, box, node }) {
       return null;
     }
     const { state, copy } = scene;
+    const showsTerms = !film.hidden.includes("terms");
     const last = copy.log.at(-1);
     const leads = copy.role === "leader" || copy.role === "elected";
     const notes = [
@@ -91,11 +97,11 @@ function Worker({ id, film, time, cluster, box, node }) {
     return html`<button class="node worker ${state} is-${copy.role}" style=${box(id)} ...${node(id)}>
       <span class="strip">
         <b>${id}</b> <span class="role ${state === "down" ? state : copy.role}">${state === "down" ? state : copy.role}</span>
-        ${copy.term > 0 && html` <span class="term">term ${copy.term}</span>`}
+        ${copy.term > 0 && showsTerms && html` <span class="term">term ${copy.term}</span>`}
       </span>
       <span class="log">
         ${copy.term === 0 && copy.value && html`<span class="slot file committed">a=${copy.value}</span>`}
-        ${copy.log.map((slot) => html`<${Slot} ...${slot} />`)}
+        ${copy.log.map((slot) => html`<${Slot} ...${slot} showsTerms=${showsTerms} />`)}
       </span>
       <span class="strip">${copy.term > 0 && copy.value && html`<b class="holds">a=${copy.value}</b> `}<span class="notes">${notes.join(", ")}</span></span>
       ${lease > 0 && lease < NEVER && html`<i class="lease" style=${{ width: `${Math.min(100, (100 * lease) / LEASE_MILLIS)}%` }}></i>`}
@@ -110,10 +116,10 @@ function waitingFor(id, film, time) {
   return during(film.flights, since, time).filter(({ to, until, fate }) => to === id && until <= time && fate === "arrives").length;
 }
 
-function Slot({ index, term, text, onDisk, committed }) {
-  const words = `#${index} of term ${term}: ${text}, ${onDisk ? "on disk" : "in memory"}${committed ? ", committed" : ""}`;
+function Slot({ index, term, text, onDisk, committed, showsTerms }) {
+  const words = `${showsTerms ? `#${index} of term ${term}: ` : ""}${text}, ${onDisk ? "on disk" : "in memory"}${committed ? ", committed" : ""}`;
   return html`<span class="slot ${onDisk ? "" : "unsynced"} ${committed ? "committed" : ""}" style=${{ order: -index }} role="img" aria-label=${words} title=${words}>
-    <small>#${index}</small>${text === "barrier" ? `⚑${term}` : text}
+    <small>${showsTerms ? `#${index}` : "log"}</small>${text === "barrier" ? `⚑${term}` : text}
   </span>`;
 }
 
@@ -149,14 +155,15 @@ function Flight({ flight, time, layout }) {
   </span>`;
 }
 
-export function Legend() {
+export function Legend({ hidden, isAlone }) {
   return html`<ul class="legend hint">
-    <li><span class="slot unsynced">a=1</span> log entry in memory</li>
-    <li><span class="slot">a=1</span> on disk</li>
-    <li><span class="slot committed">a=1</span> known to be committed</li>
-    <li><span class="slot">⚑2</span> barrier, the first entry of term 2</li>
-    <li><span class="flight routine"></span> heartbeat or retransmission</li>
-    <li><i class="lease"></i> lease</li>
-    <li>Timeline: ◆ leader, ▼ an action or fault; idle periods are compressed</li>
+    ${!isAlone && html`
+      <li><span class="slot unsynced">a=1</span> log entry in memory</li>
+      <li><span class="slot">a=1</span> on disk</li>
+      <li><span class="slot committed">a=1</span> committed</li>`}
+    ${!hidden.includes("terms") && html`<li><span class="slot">⚑2</span> barrier of term 2</li>`}
+    ${!hidden.includes("controller") && html`<li><span class="flight routine"></span> routine message</li>`}
+    ${!hidden.includes("leases") && html`<li><i class="lease"></i> lease</li>`}
+    <li>Timeline: ${!isAlone && "◆ leader, "}▼ action; idle time is compressed</li>
   </ul>`;
 }

@@ -1,7 +1,7 @@
 /** Terms, leases, faults and calls along the pace. Only what is in view is drawn; a slider lies over it. */
 
 import { html, useLayoutEffect, useMemo, useRef } from "/ui/vendor/htm-preact-standalone.js";
-import { CONTROLLER, countUpTo, during, NEVER, seconds } from "./film.js";
+import { CONTROLLER, countUpTo, during, NEVER, sceneAt, seconds } from "./film.js";
 
 const LANE = 18;
 const NAMES = 62;
@@ -36,19 +36,22 @@ function spansOf(frames, end, look) {
   return spans.map((span, n) => ({ ...span, until: spans[n + 1]?.at ?? end }));
 }
 
-function lookOfWorker({ state, copy }) {
+function lookOfWorker({ state, copy }, showsTerms) {
   if (state !== "up") {
     return state === "down" ? { label: state, fill: "bad-soft", ink: "bad" } : { label: state, fill: "warn-soft", ink: "warn" };
   }
   if (copy.role === "leader" || copy.role === "elected") {
-    return { label: `◆ leads term ${copy.term}`, fill: "leader", ink: "on-accent" };
+    return { label: showsTerms ? `◆ leads term ${copy.term}` : "◆ leads", fill: "leader", ink: "on-accent" };
   }
   const label = copy.role === "replica" ? (copy.value ? `a=${copy.value}` : "empty") : copy.role;
   return { label, fill: copy.role === "spare" ? "raised" : "accent-soft", ink: "muted" };
 }
 
-function lookOfController({ term, leader }) {
-  return term > 0 && !leader ? { label: "election", fill: "warn-soft", ink: "warn" } : { label: term > 0 ? `term ${term}` : "", fill: "raised", ink: "muted" };
+function lookOfController({ up, term, leader }, showsTerms) {
+  if (!up) {
+    return { label: "down", fill: "bad-soft", ink: "bad" };
+  }
+  return term > 0 && !leader ? { label: "election", fill: "warn-soft", ink: "warn" } : { label: term > 0 && showsTerms ? `term ${term}` : "", fill: "raised", ink: "muted" };
 }
 
 function lanesOf(film) {
@@ -56,10 +59,12 @@ function lanesOf(film) {
     .filter(({ label }) => label > 0 && label < NEVER)
     .map(({ at, until, label }) => ({ at, until: Math.min(until, label) }));
   const faultsOf = (id) => film.remarks.filter(({ topic, who }) => topic === "fault" && who === id);
-  return [
-    ...Object.entries(film.workers).map(([id, frames]) => ({ name: id, spans: spansOf(frames, film.end, lookOfWorker), leases: leasesOf(frames), faults: faultsOf(id) })),
-    { name: "controller", spans: spansOf(film.cluster, film.end, lookOfController), leases: [], faults: faultsOf(CONTROLLER) },
+  const showsTerms = !film.hidden.includes("terms");
+  const lanes = [
+    ...Object.entries(film.workers).map(([id, frames]) => ({ name: id, spans: spansOf(frames, film.end, (scene) => lookOfWorker(scene, showsTerms)), leases: leasesOf(frames), faults: faultsOf(id) })),
+    { name: "controller", spans: spansOf(film.cluster, film.end, (scene) => lookOfController(scene, showsTerms)), leases: [], faults: faultsOf(CONTROLLER) },
   ];
+  return film.hidden.includes("controller") ? lanes.filter(({ name }) => sceneAt(film.cluster, film.end).members.includes(name)) : lanes;
 }
 
 /** A pen for a cleared canvas, which knows the colours of the page by their names. */

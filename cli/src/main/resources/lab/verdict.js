@@ -6,16 +6,23 @@ const CALLS_SHOWN = 5;
 
 export const breachAt = ({ verdict }, time) => (verdict.breach?.at <= time ? verdict.breach : null);
 
-export function Verdict({ film, time, replays }) {
+export const lossAt = ({ remarks }, time) => remarks.findLast(({ topic, at }) => topic === "loss" && at <= time);
+
+export function Verdict({ film, time, replays, availability }) {
+  const loss = lossAt(film, time);
   const breach = breachAt(film, time);
   const answers = film.calls.filter((call) => call.until <= time).length;
   const [tone, title, words] =
     breach ? ["bad", replays ? "✗ Invariant violated:" : "✗ Wrong result:", breach.words] :
+    loss ? ["bad", "Data lost:", loss.text] :
     film.halted && time === film.end ? ["warn", "Stopped.", "The reason is below the timeline."] :
     film.verdict.undecided ? ["warn", "Undecided.", "The checker gave up: too many calls overlap."] :
     replays ? ["good", "✓ All invariants hold so far.", ""] :
     ["good", "✓ All results are correct.", `${answers} ${answers === 1 ? "call" : "calls"} checked.`];
-  return html`<p class="verdict ${tone}"><span><b role="status">${title}</b> ${words}</span></p>`;
+  return html`<div class="verdicts">
+    <p class="verdict ${tone}"><span><b role="status">${title}</b> ${words}</span></p>
+    <p class="availability ${availability[0]}"><span><b>${availability[1]}</b> ${availability[2]}</span></p>
+  </div>`;
 }
 
 export function Evidence({ film, time }) {

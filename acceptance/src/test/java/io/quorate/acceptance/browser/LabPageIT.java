@@ -14,10 +14,14 @@ import io.quorate.simulation.lab.LabLink;
 import io.quorate.simulation.lab.Lesson;
 import io.quorate.simulation.lab.Playback;
 import io.quorate.simulation.lab.Stop;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +61,8 @@ class LabPageIT {
       w3.c1 | Slow down | slow
       c1 | Cut all links | ✕✕✕✕
       c1 | Repair all links | work again
+      c1 | Kill | controller down
+      c1 | Start | The controller starts
       """;
 
     private final RunningLab lab = new RunningLab("");
@@ -75,7 +81,7 @@ class LabPageIT {
     void listen() {
         page.onPageError(errors::add);
         page.onRequest(request -> {
-            if (!request.url().startsWith("http://localhost:")) {
+            if (!request.url().matches("(http://localhost|file|data):.*")) {
                 errors.add(request.url());
             }
         });
@@ -122,7 +128,7 @@ class LabPageIT {
     void aLessonWaitsAtEachStopAndEndsWithItsVerdicts(String name) throws BadLinkException {
         lab.show(page, "#lesson=" + name);
         page.getByLabel("Speed").selectOption("10");
-        verdictsAre("✓", "✓");
+        assertThat(page.locator(".verdict").last()).containsText("✓");
         Locator guide = page.locator(".guide.waits");
         String praise = "";
         for (Stop stop : Playback.of(new LabLink("lesson=" + name)).stops()) {
@@ -150,8 +156,10 @@ class LabPageIT {
             assertThat(page.locator(".pane")).containsText(new String[] {words[2], words[2]});
         }
         assertThat(kinds)
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(Click.Kind.values()).map(Click.Kind::linkName).toList());
+                .hasSameElementsAs(Stream.of(Click.Kind.values())
+                        .map(Click.Kind::linkName)
+                        .filter(name -> !name.contains("replica"))
+                        .toList());
 
         String traces = page.locator(".traces").textContent();
         page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
@@ -227,11 +235,12 @@ class LabPageIT {
     void theLabWorksByKeyboardOnAPhoneWithReducedMotion() {
         page.setViewportSize(360, 740);
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
-        lab.show(page, "");
+        lab.show(page, "#lesson=lose-a-write");
         page.getByLabel("Timeline").first().press("Home");
         page.keyboard().press("ArrowRight");
         page.getByText("Rule: Append").press("Enter");
-        assertThat(page.locator(".at-work")).containsText("The leader sends entries");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("In Raft: Log replication");
+        assertThat(page.locator("details .at-work")).containsText("The leader sends entries");
         page.keyboard().press("Escape");
         RunningLab.settle(page);
 
@@ -239,11 +248,56 @@ class LabPageIT {
         worker.press("Enter");
         page.getByRole(AriaRole.DIALOG).waitFor();
         page.keyboard().press("Enter");
+        PageBrowser.button(page.locator("dialog"), "Leave the lesson").press("Enter");
         RunningLab.settle(page);
 
         assertThat(worker).containsText("down");
         assertThat(worker).isFocused();
         assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+    }
+
+    @Test
+    void theFirstLessonStartsWithOneMachineAndAsksBeforeItIsLeft() {
+        page.setViewportSize(1_366, 768);
+        lab.show(page, "");
+        assertThat(page.locator(".node:not(.client)")).hasCount(1);
+        assertThat(page.locator(".legend")).isInViewport();
+        press("Read all");
+        press("Stay in the lesson");
+        assertThat(page).hasURL(Pattern.compile("lesson=copies"));
+
+        page.getByLabel("Speed").selectOption("0.001");
+        press("Write a=1");
+        assertThat(page.locator(".guide p")).hasText(Pattern.compile("You chose “Write a=1”. Watch what happens.$"));
+        RunningLab.drag(page, 1);
+        assertThat(page.locator(".worker")).hasCount(6);
+        assertThat(page.locator("main")).not().containsText(Pattern.compile("\\b(term|barrier|lease|controller)"));
+    }
+
+    @Test
+    void losingEveryDiskShowsThatTheDataIsGoneAndTheStoreUnavailable() {
+        lab.show(page, "#clicks=0.write.w1,1000.lose-disk.w1,1000.lose-disk.w2,1000.lose-disk.w3,9000.read.w1");
+        assertThat(page.locator(".availability").first()).hasText("Available");
+        RunningLab.drag(page, 1);
+        verdictsAre("Data lost: a=1 was acknowledged", "✗");
+        assertThat(page.locator(".availability").first()).containsText("Unavailable");
+        assertThat(page.locator(".controller").first()).containsText("cannot elect a leader");
+    }
+
+    @Test
+    void exportedLessonsPlayFromAFile() throws IOException {
+        Path directory = Quorate.freshDirectory("lab-export");
+        List<String> export = List.of("lab", "--export", directory.toString());
+        assertThat(Quorate.run(Map.of(), export).exitCode()).isZero();
+        page.navigate(directory.resolve("index.html").toUri() + "#lesson=term");
+        page.locator(".guide.waits").getByText("cannot reach").waitFor();
+        assertThat(page.locator("[data-node=w1]").first()).isDisabled();
+        RunningLab.drag(page, 1);
+        verdictsAre("✓", "✗");
+
+        Files.writeString(directory.resolve("index.html"), "the course");
+        assertThat(Quorate.run(Map.of(), export).output()).contains("is not an export of the lab");
+        assertThat(Files.readString(directory.resolve("index.html"))).isEqualTo("the course");
     }
 
     @Test

@@ -51,7 +51,7 @@ class LabTruthIT {
         const cut = all(stage, ".cut .knot").map((knot) => knot.dataset.line);
         return [
           ...all(stage, ".worker").map(worker),
-          stage.querySelector(".controller span").textContent.split(";")[0],
+          stage.querySelector(".controller span").textContent.split(";")[0].replace("cannot elect a leader", "electing"),
           cut.sort().join(),
           ways.filter((way) => !cut.includes(way.split(">").sort().join("."))).sort().join(),
         ].join("\\n");

@@ -39,8 +39,9 @@ public final class LabServer implements AutoCloseable {
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
 
-    private final JsonMapper json =
+    static final JsonMapper JSON =
             JsonMapper.builder().enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE).build();
+
     private final Semaphore runs = new Semaphore(MAX_CONCURRENT_RUNS, true);
     private final HttpServer server;
 
@@ -76,7 +77,7 @@ public final class LabServer implements AutoCloseable {
         }
     }
 
-    private static Map<String, Object> about() {
+    static Map<String, Object> about() {
         return Map.of(
                 "build",
                 Build.name(),
@@ -123,7 +124,7 @@ public final class LabServer implements AutoCloseable {
     }
 
     private void sendJson(HttpExchange exchange, Object value) throws IOException {
-        respond(exchange, 200, "application/json", json.writeValueAsBytes(value));
+        respond(exchange, 200, "application/json", JSON.writeValueAsBytes(value));
     }
 
     private static void sendError(HttpExchange exchange, int status, String message) throws IOException {

@@ -37,9 +37,12 @@ public record Click(int at, Kind kind, List<String> targets) {
         BY_ITSELF(Target.NOTHING, ""),
         /** Stops automatic client calls. */
         BY_HAND(Target.NOTHING, ""),
-        KILL(Target.WORKER, "%s is killed. Its machine refuses connections."),
+        /** Reduces the prototype to one machine, for the first lesson. Quorate ignores it. */
+        ONE_REPLICA(Target.NOTHING, ""),
+        THREE_REPLICAS(Target.NOTHING, ""),
+        KILL(Target.PROCESS, "%s is killed. Its machine refuses connections."),
         POWER_OFF(Target.WORKER, "%s loses power. Its peers are not notified."),
-        START(Target.WORKER, "%s starts from the data on its disk."),
+        START(Target.PROCESS, "%s starts from the data on its disk."),
         RESTART(Target.WORKER, "%s restarts from the data on its disk."),
         PAUSE(Target.WORKER, "%s is paused. Its messages are queued."),
         RESUME(Target.WORKER, "%s resumes, unaware of what happened meanwhile."),
@@ -96,9 +99,11 @@ public record Click(int at, Kind kind, List<String> targets) {
     }
 
     String description() {
-        return kind.description.formatted(targets.stream()
-                .map(id -> id.equals(Recording.CONTROLLER) ? "the controller" : id)
-                .toArray());
+        return kind.description
+                .formatted(targets.stream()
+                        .map(id -> id.equals(Recording.CONTROLLER) ? "the controller" : id)
+                        .toArray())
+                .replaceFirst("^the ", "The ");
     }
 
     String format() {

@@ -24,6 +24,7 @@ public final class Experiment {
     private final LabNetwork links;
     private final RecordingBuilder recording;
     private final LabClient client;
+    private final DiskContents disks;
     private String halted = "";
 
     private Experiment(Model model) {
@@ -31,6 +32,7 @@ public final class Experiment {
         this.links = model.links();
         this.recording = links.recording();
         this.client = new LabClient(model);
+        this.disks = new DiskContents(recording);
         model.capture();
     }
 
@@ -131,10 +133,16 @@ public final class Experiment {
                 recording.watched("The client watches a.");
                 model.watch(click.target());
             }
+            case ONE_REPLICA -> model.replicate(1);
+            case THREE_REPLICAS -> model.replicate(3);
             case RESTART, LOSE_DISK, COPY_DISK, OLD_DISK -> restart(click);
             case KILL, POWER_OFF, START, PAUSE, RESUME, FULL_DISK, SLOW_DISK, MEND_DISK -> {
                 recording.fault(click.target(), click.description());
-                model.inject(click.kind(), click.target());
+                if (click.target().equals(Recording.CONTROLLER)) {
+                    model.runController(click.kind() == Click.Kind.START);
+                } else {
+                    model.inject(click.kind(), click.target());
+                }
             }
             case CUT, CUT_ONE_WAY, ISOLATE -> changeLinks(click, links.network()::cut);
             case SLOW -> changeLinks(click, (from, to) -> links.network().lag(from, to, Model.SLOW_MICROS));
@@ -159,6 +167,7 @@ public final class Experiment {
             model.capture();
         }
         if (click.kind() != Click.Kind.RESTART) {
+            disks.change(click.kind(), worker);
             model.inject(click.kind(), worker);
         }
         model.inject(Click.Kind.START, worker);

@@ -33,7 +33,9 @@ record LabNetwork(long seed, Timeline time, SimulatedNetwork network, RecordingB
     }
 
     boolean isDown(String process) {
-        return Click.WORKERS.contains(process) && recording.worker(process).state() == RecordedWorker.State.DOWN;
+        return process.equals(Recording.CONTROLLER)
+                ? !recording.cluster().up()
+                : Click.WORKERS.contains(process) && recording.worker(process).state() == RecordedWorker.State.DOWN;
     }
 
     long nanos(String from, String to) {

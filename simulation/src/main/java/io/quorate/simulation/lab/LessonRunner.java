@@ -24,6 +24,7 @@ final class LessonRunner {
     private final List<Stop> stops = new ArrayList<>();
     private List<String> assignment;
     private int now;
+    private Playback.Detail detail = Playback.Detail.FULL;
 
     /** @throws IllegalStateException if a condition of the script times out */
     LessonRunner(Lesson lesson, List<Experiment> both) {
@@ -46,11 +47,17 @@ final class LessonRunner {
         return stops;
     }
 
+    Playback.Detail detail() {
+        return detail;
+    }
+
     private void execute(String line) {
         List<String> tokens = List.of(line.split(" ", -1));
         List<String> rest = tokens.subList(1, tokens.size());
         switch (tokens.getFirst()) {
             case "stop" -> stop(List.of(String.join(" ", rest).split(" \\| ", -1)));
+            case "hide" -> detail = new Playback.Detail(rest, detail.revealedAt());
+            case "reveal" -> detail = new Playback.Detail(detail.hidden(), now);
             case "reassign" -> assignment = both.getFirst().placementOrder();
             case "await" -> await(rest, () -> {});
             case "read-until" ->

@@ -23,6 +23,12 @@ interface Model {
     /** Whether the worker has a backup that can be restored. */
     boolean hasBackup(String worker);
 
+    /** Kills the controller, or starts it again. */
+    void runController(boolean isUp);
+
+    /** Changes the number of replicas at once, if the model can. */
+    default void replicate(int count) {}
+
     default void linkRepaired(String from, String to) {}
 
     /** Sends a call to a worker that is not down. The callback runs at most once. */

@@ -18,7 +18,18 @@ import java.util.stream.Stream;
  * @param clicks in link syntax, even if a lesson generated them
  * @param films the recording of Quorate, then that of the second model, if any
  */
-public record Playback(String seed, String beside, List<String> clicks, List<Stop> stops, List<Recording> films) {
+public record Playback(
+        String seed, String beside, List<String> clicks, List<Stop> stops, List<Recording> films, Detail detail) {
+    /**
+     * How much a lesson shows.
+     *
+     * @param hidden the concepts that it leaves out
+     * @param revealedAt the time from which Quorate's side is shown
+     */
+    public record Detail(List<String> hidden, int revealedAt) {
+        static final Detail FULL = new Detail(List.of(), 0);
+    }
+
     /** How long a run continues after its last click, unless the link asks for more. Enough to replace a worker. */
     private static final int TRAILING_MILLIS = 20_000;
 
@@ -32,7 +43,7 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
             List<Stop> stops = link.stops();
             List<Experiment> both = Experiment.pair(link.seed(), link.beside());
             both.forEach(experiment -> clicks.forEach(experiment::apply));
-            return finished(link, link.beside(), both, clicks, stops);
+            return finished(link, link.beside(), both, clicks, stops, Detail.FULL);
         }
         Lesson lesson = Lesson.all().stream()
                 .filter(each -> each.name().equals(name.get()))
@@ -40,11 +51,11 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
                 .orElseThrow(() -> new BadLinkException("There is no lesson '" + name.get() + "'."));
         List<Experiment> both = Experiment.pair(link.seed(), lesson.beside());
         LessonRunner played = new LessonRunner(lesson, both);
-        return finished(link, lesson.beside(), both, played.clicks(), played.stops());
+        return finished(link, lesson.beside(), both, played.clicks(), played.stops(), played.detail());
     }
 
     private static Playback finished(
-            LabLink link, String beside, List<Experiment> both, List<Click> clicks, List<Stop> stops)
+            LabLink link, String beside, List<Experiment> both, List<Click> clicks, List<Stop> stops, Detail detail)
             throws BadLinkException {
         int last = Math.max(
                 clicks.isEmpty() ? 0 : clicks.getLast().at(),
@@ -63,7 +74,8 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
                 beside,
                 clicks.stream().map(Click::format).toList(),
                 stops,
-                recordings);
+                recordings,
+                detail);
     }
 
     private static Playback ofSeed(LabLink link) throws BadLinkException {
@@ -76,6 +88,11 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
                 .map(run -> SeedRecorder.of(run, partition, until))
                 .toList();
         return new Playback(
-                Long.toString(link.seed()), bug.map(InjectedBug::cliName).orElse(""), List.of(), List.of(), recordings);
+                Long.toString(link.seed()),
+                bug.map(InjectedBug::cliName).orElse(""),
+                List.of(),
+                List.of(),
+                recordings,
+                Detail.FULL);
     }
 }

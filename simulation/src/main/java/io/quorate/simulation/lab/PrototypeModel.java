@@ -28,8 +28,6 @@ import java.util.function.Consumer;
  * quorum has an unknown outcome, and a spare worker forwards reads.
  */
 final class PrototypeModel implements Model {
-    private static final int REPLICAS = 3;
-    private static final int WRITE_QUORUM = 2;
     private static final long HEARTBEAT_NANOS = 500 * Now.NANOS_PER_MILLI;
     private static final long CHECK_NANOS = 2_000 * Now.NANOS_PER_MILLI;
     private static final long HEARTBEAT_TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
@@ -43,6 +41,8 @@ final class PrototypeModel implements Model {
     private final Map<String, PrototypeWorker> workers = new TreeMap<>();
     private final Map<String, LastHeartbeat> lastHeartbeat = new HashMap<>();
     private final Set<String> down = new TreeSet<>();
+    private int replicaCount = 3;
+    private boolean hasController = true;
 
     /** @param placementOrder the workers in placement order, which replaces hashing the key */
     PrototypeModel(long seed, List<String> placementOrder) {
@@ -70,7 +70,7 @@ final class PrototypeModel implements Model {
     private List<String> replicas() {
         return placementOrder.stream()
                 .filter(id -> !down.contains(id))
-                .limit(REPLICAS)
+                .limit(replicaCount)
                 .toList();
     }
 
@@ -86,6 +86,9 @@ final class PrototypeModel implements Model {
     }
 
     private void check() {
+        if (!hasController) {
+            return;
+        }
         for (String id : placementOrder) {
             if (time.nanos() - lastHeartbeat(id).nanos() > HEARTBEAT_TIMEOUT_NANOS && down.add(id)) {
                 recording.explain(
@@ -111,15 +114,15 @@ final class PrototypeModel implements Model {
                 Recording.CONTROLLER,
                 "",
                 "The controller tells " + target.id + " to pull missing keys from " + source.id + ".");
-        send(
-                Recording.CONTROLLER,
+        send(Recording.CONTROLLER, target, "pull from " + source.id, () -> copyIfMissing(target, source));
+    }
+
+    private void copyIfMissing(PrototypeWorker target, PrototypeWorker source) {
+        fetch(
                 target,
-                "pull from " + source.id,
-                () -> fetch(
-                        target,
-                        source,
-                        onValue -> onValue.filter(_ -> target.file().isEmpty())
-                                .ifPresent(value -> target.store(value, () -> {}))));
+                source,
+                onValue ->
+                        onValue.filter(_ -> target.file().isEmpty()).ifPresent(value -> target.store(value, () -> {})));
     }
 
     private void fetch(PrototypeWorker requester, PrototypeWorker source, Consumer<Optional<String>> onValue) {
@@ -164,7 +167,7 @@ final class PrototypeModel implements Model {
         Set<String> acknowledged = new HashSet<>();
         for (String id : worker.replicas) {
             Runnable count = worker.whileAlive(() -> {
-                if (acknowledged.add(id) && acknowledged.size() == WRITE_QUORUM) {
+                if (acknowledged.add(id) && acknowledged.size() == replicaCount / 2 + 1) {
                     response.accept(new Result.Applied(Optional.empty(), Optional.empty(), total));
                 }
             });
@@ -190,6 +193,23 @@ final class PrototypeModel implements Model {
         worker(worker).inject(kind);
     }
 
+    /** A controller that starts gives every worker a full timeout. */
+    @Override
+    public void runController(boolean isUp) {
+        hasController = isUp;
+        lastHeartbeat.replaceAll((_, last) -> new LastHeartbeat(time.nanos(), last.hasKey()));
+    }
+
+    @Override
+    public void replicate(int count) {
+        replicaCount = count;
+        List<String> replicas = replicas();
+        if (!replicas.isEmpty()) {
+            workers.values().forEach(worker -> worker.replicas = replicas);
+        }
+        replicas.stream().skip(1).forEach(id -> copyIfMissing(worker(id), worker(replicas.getFirst())));
+    }
+
     @Override
     public boolean hasBackup(String worker) {
         return worker(worker).hasBackup();
@@ -204,8 +224,10 @@ final class PrototypeModel implements Model {
     public void capture() {
         SimulatedNetwork network = links.network();
         recording.capture(new RecordedCluster(
-                true,
+                hasController,
+                hasController,
                 0,
+                "",
                 "",
                 replicas(),
                 List.of(),

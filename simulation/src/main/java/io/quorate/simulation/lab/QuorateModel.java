@@ -19,6 +19,7 @@ import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.Observer;
 import io.quorate.simulation.cluster.RunProfile;
 import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedController;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Result;
@@ -108,6 +109,17 @@ final class QuorateModel implements Model, Observer {
                 worker.slowDisk(0);
             }
             default -> throw new IllegalArgumentException(kind + " does not apply to a worker");
+        }
+    }
+
+    @Override
+    public void runController(boolean isUp) {
+        SimulatedController controller = cluster.controllers().all().getFirst();
+        if (isUp) {
+            controller.start();
+        } else {
+            controller.crash();
+            cluster.controllers().failOver();
         }
     }
 

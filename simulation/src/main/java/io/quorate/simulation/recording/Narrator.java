@@ -104,6 +104,9 @@ final class Narrator {
                     "starts term " + now.term() + " and fences the replicas"
                             + (reason.isEmpty() ? "." : ": " + reason + "."));
         }
+        if (!now.stuck().isEmpty() && !now.stuck().equals(previous.stuck())) {
+            describeController("Elect", "cannot elect a leader: " + now.stuck());
+        }
         if (!now.leader().isEmpty() && previous.leader().isEmpty()) {
             describeController(
                     "Elect",

@@ -77,6 +77,8 @@ public record Recording(
     public record Remark(double at, Topic topic, String who, String text, String rule) {
         public enum Topic {
             FAULT,
+            /** An acknowledged write is on no disk any more. */
+            LOSS,
             STEP,
             WATCH
         }

@@ -7,6 +7,7 @@ import io.quorate.simulation.recording.Recording.Frame;
 import io.quorate.simulation.recording.Recording.Remark;
 import io.quorate.simulation.recording.Recording.Response;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,14 @@ public final class RecordingBuilder {
         return workers.getOrDefault(id, List.of()).getLast().scene();
     }
 
+    public List<Frame<RecordedWorker>> frames(String worker) {
+        return Collections.unmodifiableList(workers.getOrDefault(worker, List.of()));
+    }
+
+    public List<ClientCall> calls() {
+        return Collections.unmodifiableList(calls);
+    }
+
     public RecordedCluster cluster() {
         return cluster.getLast().scene();
     }
@@ -128,6 +137,10 @@ public final class RecordingBuilder {
     public void fault(String who, String text) {
         seen.clear();
         add(remarks, new Remark(now(), Remark.Topic.FAULT, who, text, ""));
+    }
+
+    public void lost(String who, String text) {
+        add(remarks, new Remark(now(), Remark.Topic.LOSS, who, text, ""));
     }
 
     public void watched(String text) {

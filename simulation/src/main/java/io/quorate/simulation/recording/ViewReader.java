@@ -139,10 +139,14 @@ final class ViewReader {
         List<WorkerView> workers =
                 active().map(core -> core.workers(cluster.time.now())).orElse(List.of());
         return new RecordedCluster(
+                cluster.controllers().all().stream().anyMatch(SimulatedController::isUp),
                 active().isPresent(),
                 state.map(PartitionState::term).orElse(0L),
                 state.flatMap(PartitionState::elected)
                         .map(elected -> elected.leader().worker())
+                        .orElse(""),
+                state.filter(current -> !current.established())
+                        .flatMap(_ -> stuck())
                         .orElse(""),
                 configuration.map(Configuration::members).orElse(List.of()).stream()
                         .map(Member::worker)
@@ -151,6 +155,14 @@ final class ViewReader {
                 withStatus(WorkerView.Status.DOWN, workers),
                 cluster.network.cuts(),
                 cluster.network.slowerThan(RecordedCluster.SLOW_MICROS));
+    }
+
+    private Optional<String> stuck() {
+        return active().stream()
+                .flatMap(core -> core.partitions(cluster.time.now()).partitions().stream())
+                .filter(view -> view.partition() == partition && view.state().equals("stuck"))
+                .map(view -> view.detail())
+                .findFirst();
     }
 
     private static List<String> withStatus(WorkerView.Status status, List<WorkerView> workers) {

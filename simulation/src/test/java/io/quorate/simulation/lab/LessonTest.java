@@ -68,8 +68,22 @@ class LessonTest {
         assertThat(played.quorate().responses()).matches(ofQuorate);
         assertThat(played.beside().responses()).matches(ofBeside);
         assertThat(played.quorate().film().halted()).isEmpty();
+        assertThat(played.quorate().film().remarks())
+                .noneMatch(remark -> remark.topic() == Recording.Remark.Topic.LOSS);
         assertThat(shown.stops()).as("every lesson asks a question").anyMatch(stop -> stop.right() >= 0);
         return played;
+    }
+
+    @Test
+    void oneMachineIsUnavailableAndThreeDisagree() throws BadLinkException {
+        Played played = play("copies", "ok rejected ok a=2 a=2", "ok rejected ok a=1 a=1 WRONG");
+
+        assertThat(played.beside().at(2))
+                .extracting(RecordedWorker.ReplicaView::value)
+                .containsExactly("1");
+        assertThat(played.beside().at(4))
+                .extracting(RecordedWorker.ReplicaView::value)
+                .containsExactly("1", "1", "1");
     }
 
     @Test

@@ -74,6 +74,32 @@ class PlaybackTest {
                 .contains(rules);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0.write.w1,1000.lose-disk.w1,1000.lose-disk.w2,1000.lose-disk.w3 | 1 | 1
+        0.write.w1,1000.lose-disk.w1,1000.lose-disk.w2                   | 0 | 0
+        0.write.w1,1000.lose-disk.w1,9000.lose-disk.w2,17000.lose-disk.w3 | 0 | 0
+        1000.lose-disk.w1,1000.lose-disk.w2,1000.lose-disk.w3            | 0 | 0
+        0.write.w1,100.kill.w3,200.write.w1,900.lose-disk.w1,900.lose-disk.w2 | 1 | 1
+        """)
+    void losingTheLastCopyOfAnAcknowledgedWriteIsReported(String clicks, long inQuorate, long inPrototype)
+            throws BadLinkException {
+        assertThat(films("clicks=" + clicks))
+                .map(film -> film.remarks().stream()
+                        .filter(remark -> remark.topic() == Recording.Remark.Topic.LOSS)
+                        .count())
+                .containsExactly(inQuorate, inPrototype);
+    }
+
+    @Test
+    void withoutTheControllerCallsSucceedButAFailoverWaitsForIt() throws BadLinkException {
+        Recording quorate = films(
+                        "clicks=0.kill.c1,2000.write.w1,3000.kill.w1,5000.read.w2,9000.start.c1,19000.read.w2")
+                .getFirst();
+
+        assertThat(quorate.calls()).map(call -> call.answer().text()).containsExactly("ok", "rejected", "a=1");
+    }
+
     @Test
     void aLinkIsDeterministicAndAClickChangesNothingBeforeIt() throws BadLinkException {
         String link = "clicks=0.by-itself,700.kill.w1";
@@ -166,7 +192,7 @@ class PlaybackTest {
         seed=x|not an integer
         seed=%e|incorrectly encoded
         clicks=5.kill.w9|not a click
-        clicks=5.kill.c1|not a click
+        clicks=5.pause.c1|not a click
         clicks=5.cut.w1.w1|not a click
         clicks=5.kill.w1,|not a click
         clicks=600001.kill.w1|not from 0 to 600000

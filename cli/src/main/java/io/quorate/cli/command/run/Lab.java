@@ -2,17 +2,23 @@ package io.quorate.cli.command.run;
 
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.FileFailure;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ShutdownHook;
+import io.quorate.cli.lab.LabExport;
 import io.quorate.cli.lab.LabServer;
 import io.quorate.simulation.lab.BadLinkException;
 import io.quorate.simulation.lab.Experiment;
 import io.quorate.simulation.lab.LabLink;
+import io.quorate.simulation.lab.Lesson;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,8 +57,17 @@ public final class Lab implements Callable<Integer> {
     @Option(names = "--no-browser", description = "Prints the URL without opening a browser.")
     private boolean noBrowser;
 
+    @Option(
+            names = "--export",
+            paramLabel = "DIR",
+            description = "Writes the lessons as static files that play without a server, and exits.")
+    private @Nullable Path export;
+
     @Override
     public Integer call() throws CommandFailedException, InterruptedException {
+        if (export != null) {
+            return export(export);
+        }
         String fragment = fragment();
         if (port < 0 || port > MAX_PORT) {
             throw CommandFailedException.usage("--port must be from 0 to " + MAX_PORT + ".");
@@ -78,6 +93,24 @@ public final class Lab implements Callable<Integer> {
                             .formatted(bind, port, e.getMessage()));
         }
         return ExitCode.OK;
+    }
+
+    private int export(Path directory) throws CommandFailedException {
+        if (!link.isEmpty()) {
+            throw CommandFailedException.usage("--export writes the built-in lessons, and takes no link.");
+        }
+        try {
+            Path page = LabExport.to(directory);
+            String example = page.toAbsolutePath().toUri() + "#lesson="
+                    + Lesson.all().getFirst().name();
+            out.print("Wrote " + Lesson.all().size() + " lessons. The first is " + example, Map.of("address", example));
+            return ExitCode.OK;
+        } catch (FileAlreadyExistsException e) {
+            throw new CommandFailedException(
+                    e.getFile() + " exists and is not an export of the lab. Choose another directory.");
+        } catch (IOException e) {
+            throw new CommandFailedException("Cannot write to " + directory + ": " + FileFailure.reason(e));
+        }
     }
 
     /** Returns the validated fragment of the link, including the {@code #}. */
