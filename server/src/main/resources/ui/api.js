@@ -1,6 +1,7 @@
 /** What the page asks of the controller that served it; it talks to nobody else. */
 
 const TIMEOUT_MILLIS = 15_000;
+const COUNTING_MILLIS = 125_000;
 const PREVIEW_CHARS = 160;
 /** A process hears of a new session a moment after it began, and refuses it until then. */
 const HEARING_MILLIS = 200;
@@ -8,6 +9,8 @@ const MOST_TRIES = 10;
 
 const UNAUTHENTICATED = 401;
 const FORBIDDEN = 403;
+const NOT_FOUND = 404;
+export const CONDITION_FAILED = 412;
 const JSON_TYPE = { "Content-Type": "application/json" };
 
 /** An answer that is not what was asked for: RFC 9457, or the lack of any answer. */
@@ -133,6 +136,12 @@ function pathOf(key) {
         outcome: "not_applied",
       });
     }
+  }
+  return encoded(key);
+}
+
+function encoded(key) {
+  if (typeof key !== "object") {
     return encodeURIComponent(key.toWellFormed?.() ?? key);
   }
   return [...atob(key.keyBase64)].map((c) => "%" + c.charCodeAt(0).toString(16).padStart(2, "0")).join("");
@@ -145,16 +154,26 @@ export function nameOf(key) {
 
 function kv(key, parameters) {
   const query = queryOf(parameters);
-  return `/ui/api/kv/${pathOf(key)}${query.size > 0 ? "?" + query : ""}`;
+  return `/ui/api/kv/${pathOf(key)}${query && "?" + query}`;
 }
 
-/** Writes a text under a key through a worker, or through any when none is named; the answer may say how it went. */
-export async function write(key, value, worker, explain) {
+/**
+ * Replaces a version of a key, and keeps its TTL unless another is given. Fails if the key has changed since.
+ *
+ * @param value text, or also bytes if there is a content type
+ * @param options `replaces` is the version that was read, or null if the key was missing
+ */
+export async function write(key, value, options) {
+  const { replaces, contentType, worker, explain } = options;
   const started = performance.now();
-  const response = await ask(kv(key, { worker, explain }), {
+  const ttl = options.ttl || (replaces?.expiresAt && `${Math.max(1, replaces.expiresAt - Date.now())}ms`);
+  const response = await ask(kv(key, { worker, explain, ttl, raw: Boolean(contentType) }), {
     method: "PUT",
-    headers: JSON_TYPE,
-    body: JSON.stringify({ value }),
+    headers: {
+      ...(contentType ? { "Content-Type": contentType } : JSON_TYPE),
+      ...(replaces ? { "If-Match": `"${replaces.revision}"` } : { "If-None-Match": "*" }),
+    },
+    body: contentType ? value : JSON.stringify({ value }),
   });
   const created = response.status === 201;
   return { ...(await response.json()), created, asked: asked(response), millis: performance.now() - started };
@@ -182,6 +201,11 @@ export async function read(key, worker, consistency) {
   };
 }
 
+/** Reads a key linearizably; null if it does not exist. */
+export function readIfPresent(key, worker = "") {
+  return read(key, worker).catch((problem) => (problem.status === NOT_FOUND ? null : Promise.reject(problem)));
+}
+
 /** A page of the elements of a collection. */
 export async function elements(key, cursor, limit) {
   return (await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ cursor, limit })}`)).json();
@@ -192,10 +216,16 @@ function expiryOf(left) {
   return left === null ? null : Date.now() + parseInt(left, 10);
 }
 
-/** Deletes a key; answers whether it was there. */
-export async function remove(key, worker) {
-  const response = await ask(kv(key, { worker }), { method: "DELETE", headers: JSON_TYPE });
-  return response.headers.get("Quorate-Existed") === "true";
+/** Deletes a key if it still has this revision. */
+export async function remove(key, worker, revision) {
+  const changed = { title: "Not deleted", detail: `The key has changed since revision ${revision} was shown.`, outcome: "not_applied" };
+  await ask(kv(key, { worker }), { method: "DELETE", headers: { ...JSON_TYPE, "If-Match": `"${revision}"` } })
+    .catch((problem) => Promise.reject(problem.status === CONDITION_FAILED ? new Problem(problem.status, changed) : problem));
+}
+
+/** Deletes a page of the keys with a prefix. */
+export async function removeSome(prefix, cursor) {
+  return (await ask(`/ui/api/kv?${queryOf({ prefix, cursor, confirm: "yes" })}`, { method: "DELETE", headers: JSON_TYPE })).json();
 }
 
 function asked(response) {
@@ -203,17 +233,18 @@ function asked(response) {
 }
 
 /** A page of the cluster's keys that begin with a prefix, and when they expire by the clock here. */
-export async function list(prefix, cursor, limit) {
-  const response = await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit })}`);
+export async function list(prefix, cursor, limit, delimiters) {
+  const response = await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit, delimiters })}`);
   const page = await response.json();
   const aheadMillis = Date.now() - Date.parse(response.headers.get("Date"));
-  return { cursor: page.cursor, items: page.items.map((item) => itemOf(item, aheadMillis)) };
+  const prefixes = page.prefixes?.map((group) => group.prefix ?? { keyBase64: group.prefixBase64 });
+  return { cursor: page.cursor, prefixes, items: page.items.map((item) => itemOf(item, aheadMillis)) };
 }
 
 function itemOf(item, aheadMillis) {
   return {
     key: item.key ?? { keyBase64: item.keyBase64 },
-    revision: item.revision,
+    size: item.size,
     collection: item.collection,
     expiresAt: item.expiresMillis === undefined ? null : item.expiresMillis + aheadMillis,
   };
@@ -221,7 +252,7 @@ function itemOf(item, aheadMillis) {
 
 /** How many keys of the cluster begin with a prefix. */
 export async function count(prefix) {
-  return (await (await ask(`/ui/api/kv?${queryOf({ prefix, count: "true" })}`)).json()).count;
+  return (await (await ask(`/ui/api/kv?${queryOf({ prefix, count: "true" })}`, { signal: AbortSignal.timeout(COUNTING_MILLIS) })).json()).count;
 }
 
 /** A page of the keys that the replicas of one worker have, by name alone. */
@@ -231,7 +262,7 @@ export async function keysOf(worker, prefix, cursor, limit) {
 }
 
 function queryOf(parameters) {
-  return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
+  return Object.entries(parameters).filter(([, value]) => value).map(([name, value]) => `${name}=${encoded(value)}`).join("&");
 }
 
 /** The beginning of a value, or the type and length of a collection. */
@@ -251,6 +282,5 @@ export async function workersOfMap() {
 
 /** Which partition a key is in, and who keeps it. */
 export async function locate(key) {
-  const name = typeof key === "string" ? encodeURIComponent(key) : pathOf(key);
-  return (await ask(`/map?key=${name}`)).json();
+  return (await ask(`/map?key=${encoded(key)}`)).json();
 }

@@ -1,18 +1,26 @@
 /** The page: it asks how the cluster stands every second while it is seen, and draws what changed. */
 
 import { html, render, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { AccessView } from "./access.js";
+import { ActivityView } from "./activity.js";
 import * as api from "./api.js";
+import { BackupsView } from "./backups.js";
 import { decode, headlineOf, recount } from "./cluster.js";
-import { Copies } from "./copies.js";
-import { Events } from "./events.js";
-import { Keys } from "./keys.js";
-import { PartitionMap } from "./map.js";
-import { ReadKey } from "./read.js";
-import { Redis } from "./redis.js";
-import { Account, firstPrefixOf, Limits, rightsOf, SignIn, useSession } from "./session.js";
-import { Figures, Healing, useTitle, Workers } from "./status.js";
-import { Watch } from "./watch.js";
-import { WriteKey } from "./write.js";
+import { DataView } from "./data.js";
+import { OverviewView } from "./overview.js";
+import { hrefOf, useRoute } from "./route.js";
+import { Account, Limits, rightsOf, SignIn, useSession } from "./session.js";
+import { useTitle } from "./status.js";
+import { ClusterView } from "./topology.js";
+
+const VIEWS = [
+  { path: "", title: "Overview", View: OverviewView, isAllowed: () => true },
+  { path: "data", title: "Data", View: DataView, isAllowed: ({ reads }) => reads.length > 0 },
+  { path: "cluster", title: "Cluster", View: ClusterView, isAllowed: ({ monitor }) => monitor },
+  { path: "activity", title: "Activity", View: ActivityView, isAllowed: ({ monitor }) => monitor },
+  { path: "backups", title: "Backups", View: BackupsView, isAllowed: ({ monitor }) => monitor },
+  { path: "access", title: "Access", View: AccessView, isAllowed: ({ admin }) => admin },
+];
 
 const POLL_MILLIS = 1_000;
 /** A document of so many partitions is large: it is asked for less often. */
@@ -88,24 +96,18 @@ function App() {
 function Page({ session, onSession }) {
   const rights = rightsOf(session);
   const { seen, lostSince, problem } = useCluster(rights.monitor);
-  const [wanted, setWanted] = useState(null);
-  const [touched, setTouched] = useState(null);
-  const [located, setLocated] = useState(null);
-  const [changes, setChanges] = useState(0);
+  const { view: path, query } = useRoute();
+  const view = VIEWS.find((each) => each.path === path);
   const { cluster, workers = [] } = seen;
   const headline = headlineOfPage(cluster, lostSince !== null, rights.monitor);
-  useTitle(headline);
-
-  const changed = (key) => {
-    setChanges((count) => count + 1);
-    setTouched({ key });
+  useTitle(headline, path && view?.title);
+  const skip = (event) => {
+    event.preventDefault();
+    document.getElementById("content").focus();
   };
-  const prefix = firstPrefixOf(rights);
-  const mayRead = rights.reads.length > 0;
-  const mayWrite = rights.writes.length > 0;
   return html`
-    <a class="skip" href="#content">Skip to the content</a>
-    <${Header} cluster=${cluster} headline=${headline}>
+    <a class="skip" href="#content" onClick=${skip}>Skip to the content</a>
+    <${Header} cluster=${cluster} headline=${headline} views=${VIEWS.filter(({ isAllowed }) => isAllowed(rights))} view=${view}>
       <${Account} session=${session} onChange=${onSession} />
     <//>
     ${lostSince !== null && html`<${Lost} since=${lostSince} problem=${problem} stale=${cluster !== undefined} />`}
@@ -113,23 +115,10 @@ function Page({ session, onSession }) {
       Authentication is not required: anyone who can reach this cluster can read and change everything. See <code>docs/security.md</code>.
     </p>`}
     <${Limits} rights=${rights} />
-    ${cluster && html`<div class="overview ${lostSince === null ? "" : "stale"}"><${Figures} cluster=${cluster} /></div>`}
-    <main id="content" tabindex="-1">
-      <${Copies} workers=${workers} partitions=${cluster?.partitions} prefix=${prefix} wanted=${touched} onLocated=${setLocated} />
-      ${mayRead &&
-      html`<div class="side">
-        ${mayWrite && html`<${WriteKey} workers=${workers} prefix=${rights.writes[0]} onWritten=${changed} />`}
-        <${ReadKey} workers=${workers} prefix=${prefix} wanted=${wanted} onRead=${(key) => setTouched({ key })} onChanged=${mayWrite && changed} />
-        <${Keys} workers=${workers} first=${prefix} changes=${changes} onOpen=${(key, worker) => setWanted({ key, worker })} />
-      </div>`}
-      <div class="state ${lostSince === null ? "" : "stale"}">
-        ${cluster && html`<${Healing} cluster=${cluster} />`}
-        ${cluster && html`<${Workers} cluster=${cluster} />`}
-        ${cluster && html`<${Events} />`}
-        ${mayRead && (cluster || !rights.monitor) && html`<${Watch} first=${prefix} onOpen=${(key) => setWanted({ key, worker: "" })} />`}
-        ${cluster && html`<${PartitionMap} cluster=${cluster} located=${located} />`}
-        ${workers.length > 0 && cluster && html`<${Redis} workers=${workers} />`}
-      </div>
+    <main id="content" tabindex="-1" class="is-${view?.title.toLowerCase()} ${lostSince === null ? "" : "stale"}">
+      ${view?.isAllowed(rights)
+        ? html`<${view.View} cluster=${cluster} workers=${workers} rights=${rights} query=${query} />`
+        : html`<p class="wide empty">${view ? "Your roles do not allow this view." : "There is no such view."}</p>`}
     </main>`;
 }
 
@@ -141,10 +130,13 @@ function headlineOfPage(cluster, lost, monitor) {
   return cluster ? headlineOf(cluster) : monitor ? { tone: "busy", text: "Connecting…" } : null;
 }
 
-function Header({ cluster, headline, children }) {
+function Header({ cluster, headline, views, view, children }) {
   return html`<header>
     <img src="/ui/icon.svg" alt="" width="32" height="32" />
     <h1>Quorate</h1>
+    <nav class="views" aria-label="Views">
+      ${views.map((each) => html`<a href=${hrefOf(each.path)} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
+    </nav>
     ${cluster && html`<p class="muted cluster">
       <span>controller <b>${cluster.controller.id}</b></span>
       ${cluster.controller.cluster && html`<span class="uuid">cluster <code>${cluster.controller.cluster.slice(0, 8)}</code></span>`}

@@ -10,7 +10,7 @@ const MOST_WORKERS = 12;
 const REFUSALS = { 403: "permission denied", 404: "no such key", 421: "no replica yet", 503: "unreachable", 504: "timed out" };
 
 /** @param wanted the key that was last written or opened elsewhere on the page */
-export function Copies({ workers, partitions, prefix, wanted, onLocated }) {
+export function Copies({ workers, partitions, prefix, wanted }) {
   const [key, setKey] = useState("");
   const [{ place, problem }, setFound] = useState({});
   const [answers, setAnswers] = useState({});
@@ -25,7 +25,6 @@ export function Copies({ workers, partitions, prefix, wanted, onLocated }) {
     }
     setFound(found);
     setAnswers({});
-    onLocated(found.place ?? null);
     holdersOf(found.place).forEach(async (id) => {
       const answer = await api.read(key, id, "local").catch((failed) => ({ problem: failed }));
       setAnswers((before) => (mine === round.current ? { ...before, [id]: answer } : before));

@@ -1,10 +1,14 @@
 /** The elements of a Redis collection, one page at a time. */
 
-import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
+import { html, useMemo, useState } from "./vendor/htm-preact-standalone.js";
 import { elements, previewOf } from "./api.js";
-import { Failure, Text, useRequest } from "./parts.js";
+import { bytesOf } from "./bytes.js";
+import { Text } from "./parts.js";
+import { PollStatus, usePoll } from "./poll.js";
+import { Value } from "./value.js";
 
 const PAGE_SIZE = 25;
+const POLL_MILLIS = 2_000;
 
 /** The most fields of a stream entry that are shown. */
 const MAX_FIELDS = 20;
@@ -15,14 +19,14 @@ const MAX_FIELDS = 20;
 /** @param {{ name: string | { keyBase64: string } }} properties */
 export function Elements({ name }) {
   const [trail, setTrail] = useState(/** @type {Position[]} */ ([{ before: 0 }]));
-  const [{ value: page, problem }, run] = useRequest();
   const { cursor, before, revision } = trail[trail.length - 1];
-  useEffect(() => void run(() => elements(name, cursor, PAGE_SIZE)), [trail]);
+  const polled = usePoll(() => elements(name, cursor, PAGE_SIZE), POLL_MILLIS, [name, cursor]);
+  const page = polled.value;
   const count = page?.elements.length ?? 0;
   const next = () => setTrail([...trail, { cursor: page.cursor, before: before + count, revision: page.revision }]);
   const hasPages = trail.length > 1 || page?.cursor;
   return html`<div class="elements">
-    ${problem && html`<${Failure} problem=${problem} />`}
+    <${PollStatus} polled=${polled} />
     ${count > 0 && html`<${Tables} page=${page.elements} />`}
     ${page && revision && page.revision !== revision &&
     html`<p class="hint">The collection has changed since the previous page, so elements may be skipped or repeated.</p>`}
@@ -55,7 +59,7 @@ function Tables({ page }) {
       <thead><tr>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
       <tbody>
         ${rows.map((row) => html`<tr>
-          ${names.map((name) => html`<td class="mono"><${Text} text=${textOf(row, name)} lines=${name === "fields"} /></td>`)}
+          ${names.map((name) => html`<td class="mono"><${Part} element=${row} name=${name} /></td>`)}
         </tr>`)}
       </tbody>
     </table>`)}
@@ -63,15 +67,24 @@ function Tables({ page }) {
 }
 
 /**
- * @param {Element} element
- * @param {string} name
- * @returns {string} the beginning of one part of the element
+ * One part of an element. If it is long or binary, its beginning expands to the whole.
+ *
+ * @param {{ element: Element, name: string }} properties
+ * @returns {unknown}
  */
-function textOf(element, name) {
+function Part({ element, name }) {
   const part = element[name];
-  if (!Array.isArray(part)) {
-    return previewOf({ value: part?.toString(), valueBase64: element[`${name}Base64`], collection: undefined });
+  const [isOpen, setOpen] = useState(false);
+  const stored = { value: Array.isArray(part) ? "" : part?.toString(), valueBase64: element[`${name}Base64`], collection: undefined };
+  const bytes = useMemo(() => isOpen && bytesOf(stored), [isOpen, stored.value, stored.valueBase64]);
+  if (Array.isArray(part)) {
+    return html`${part.slice(0, MAX_FIELDS).map((pair) => html`<div class="pair">
+      <${Part} element=${pair} name="field" /><span>:</span><${Part} element=${pair} name="value" />
+    </div>`)}${part.length > MAX_FIELDS && "…"}`;
   }
-  const shown = part.slice(0, MAX_FIELDS).map((pair) => `${textOf(pair, "field")}: ${textOf(pair, "value")}`);
-  return shown.join("\n") + (part.length > MAX_FIELDS ? "\n…" : "");
+  const preview = html`<${Text} text=${previewOf(stored)} />`;
+  return previewOf(stored) === stored.value ? preview : html`
+    <details onToggle=${(/** @type {{ target: HTMLDetailsElement }} */ { target }) => setOpen(target.open)}>
+      <summary>${preview}</summary>${bytes && html`<${Value} bytes=${bytes} />`}
+    </details>`;
 }

@@ -34,10 +34,10 @@ export function PartitionMap({ cluster, located }) {
   const [chosen, setChosen] = useState(0);
   const [width, box] = useWidth();
   useEffect(() => {
-    if (located) {
+    if (located !== undefined) {
       setOnlyIll(false);
-      setPage(Math.floor(located.partition / PAGE));
-      setChosen(located.partition);
+      setPage(Math.floor(located / PAGE));
+      setChosen(located);
     }
   }, [located]);
   const ill = cluster.partitions.filter((partition) => cluster.conditions[partition.number] !== "healthy");
@@ -63,7 +63,7 @@ export function PartitionMap({ cluster, located }) {
       ${shown.length === 0
         ? html`<p class="empty">Every partition is healthy.</p>`
         : html`<${Bands} cluster=${cluster} shown=${shown} columns=${columns} selected=${selected.number}
-            located=${located?.partition} onChoose=${setChosen} />`}
+            located=${located} onChoose=${setChosen} />`}
     </div>
     ${pages > 1 && html`<${Pages} page=${shownPage} pages=${pages} shown=${shown} onPage=${setPage} />`}
   <//>`;

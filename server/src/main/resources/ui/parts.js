@@ -37,7 +37,7 @@ function sourceOf(unseen) {
 
 /** For a list of keys, which is one stop of the tab key: the arrows go on from there. */
 export function onListKeys(event) {
-  const keys = [...event.currentTarget.querySelectorAll("button.key")];
+  const keys = [...event.currentTarget.querySelectorAll(".key")];
   const steps = { ArrowDown: 1, ArrowUp: -1, Home: -keys.length, End: keys.length };
   if (event.key in steps) {
     event.preventDefault();
@@ -56,6 +56,16 @@ export function Card({ title, aside, children, name }) {
     </div>
     ${children}
   </section>`;
+}
+
+/** A table that scrolls sideways on a narrow screen. The children are its rows. */
+export function Table({ label, columns, children }) {
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}>
+    <table>
+      <thead><tr>${columns.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <tbody>${children}</tbody>
+    </table>
+  </div>`;
 }
 
 /** A labelled control; the control is made by the caller, who gives it the id. */
@@ -141,7 +151,7 @@ export function TimeLeft({ until }) {
 }
 
 /** A span of time in its greatest unit, of which there are then at least two. */
-function span(millis) {
+export function span(millis) {
   const [unit, length] = UNITS.find(([, unitMillis]) => millis >= 2 * unitMillis) ?? UNITS[UNITS.length - 1];
   return `${Math.max(1, Math.round(millis / length)).toLocaleString()} ${unit}`;
 }

@@ -1,9 +1,12 @@
 /** Reads a key from one worker. */
 
-import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { html, useEffect, useMemo, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
+import { bytesOf } from "./bytes.js";
 import { Elements } from "./elements.js";
 import { Card, duration, Facts, Failure, Field, Results, Text, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
+import { hrefOf, keyHref } from "./route.js";
+import { Value } from "./value.js";
 
 const PROMISES = {
   local: "Reads the worker's own replica, which may be stale.",
@@ -15,15 +18,16 @@ const PROMISES = {
 const NO_REPLICA = 421;
 
 /** @param onChanged nothing for somebody who may not delete keys */
-export function ReadKey({ workers, prefix, wanted, onRead, onChanged }) {
+export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
   const [key, setKey] = useState("");
   const [worker, setWorker] = useState("");
-  const [consistency, setConsistency] = useState("local");
+  const [consistency, setConsistency] = useState("linearizable");
   const [state, run] = useRequest();
-  const form = useRef(null);
+  const [shown, setShown] = useState(null);
 
   const show = (wantedKey, wantedWorker) =>
     run(async () => {
+      setShown(wantedKey);
       const place = await api.locate(wantedKey).catch(() => null);
       onRead(wantedKey);
       const worker = wantedWorker || (consistency === "linearizable" ? "" : anyReplicaOf(place, workers));
@@ -37,46 +41,39 @@ export function ReadKey({ workers, prefix, wanted, onRead, onChanged }) {
       }
     });
 
-  /** The key in the field: what was opened from a list need not be a text. */
-  const typed = () => (wanted && api.nameOf(wanted.key) === key ? wanted.key : key);
-
-  const remove = (wantedKey) =>
+  const remove = (wantedKey, revision) =>
     run(async () => {
-      const existed = await api.remove(wantedKey, worker);
+      await api.remove(wantedKey, worker, revision);
       onChanged(wantedKey);
-      return { removed: api.nameOf(wantedKey), existed };
+      return { removed: api.nameOf(wantedKey) };
     });
 
   useEffect(() => {
-    if (wanted) {
-      const name = api.nameOf(wanted.key);
-      setKey(name);
-      setWorker(wanted.worker);
-      form.current.scrollIntoView({ block: "nearest" });
-      show(wanted.key, wanted.worker);
+    if (written?.key === shown) {
+      show(shown, worker);
     }
-  }, [wanted]);
+  }, [written]);
 
   const submit = (event) => {
     event.preventDefault();
-    show(typed(), worker);
+    show(key, worker);
   };
 
-  return html`<${Card} title="Read a key" name="read">
-    <form ref=${form} onSubmit=${submit}>
+  return html`<${Card} title="Read a key" name="read" aside=${html`<a href=${hrefOf("data")}>List all keys</a>`}>
+    <form onSubmit=${submit}>
       <${Field} label="Key">
         ${(id) => html`<input id=${id} class="mono" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
           value=${key} onInput=${(event) => setKey(event.target.value)} />`}
       <//>
       <div class="row two">
         <${Field} label="From worker">
-          ${(id) => html`<${WorkerChoice} id=${id} workers=${workers} value=${worker} onChange=${setWorker} any="any replica" />`}
+          ${(id) => html`<${WorkerChoice} id=${id} workers=${workers} value=${worker} onChange=${setWorker} any="any" />`}
         <//>
         <${Field} label="Consistency">
           ${(id) => html`<select id=${id} value=${consistency} onChange=${(event) => setConsistency(event.target.value)}>
-            <option value="local">local</option>
-            <option value="bounded">bounded</option>
             <option value="linearizable">linearizable</option>
+            <option value="bounded">bounded</option>
+            <option value="local">local</option>
           </select>`}
         <//>
       </div>
@@ -105,12 +102,13 @@ function anyReplicaOf(place, workers) {
 function Found({ answer, place, onRemove }) {
   const [asking, setAsking] = useState(false);
   const key = answer.key ?? { keyBase64: answer.keyBase64 };
+  const bytes = useMemo(() => bytesOf(answer), [answer]);
   useEffect(() => setAsking(false), [answer]);
   return html`<div class="result good">
-    <p class="result-title"><code><${Text} text=${api.nameOf(key)} /></code></p>
+    <p class="result-title"><a href=${keyHref(key)}><code><${Text} text=${api.nameOf(key)} /></code></a></p>
     ${answer.collection
       ? html`<${Elements} name=${key} />`
-      : html`<pre class="value" tabindex="0" aria-label="Value"><${Text} text=${answer.value ?? answer.valueBase64} lines=${true} /></pre>`}
+      : html`<${Value} bytes=${bytes} />`}
     <${Facts}
       facts=${[
         ["Served by", html`<b>${answer.servedBy}</b> <${Role} role=${answer.role} />`],
@@ -121,7 +119,7 @@ function Found({ answer, place, onRemove }) {
         ["Max staleness", answer.consistency === "bounded" && answer.staleness],
         ["Applied up to", html`<code>${answer.applied}</code>`],
         ["Partition", place && `${place.partition}, leader: ${place.primaryId ?? "none"}`],
-        ["Stored as", answer.collection ? api.previewOf(answer) : answer.contentType ?? (answer.valueBase64 === undefined ? null : "bytes, shown as Base64")],
+        ["Stored as", answer.collection ? api.previewOf(answer) : answer.contentType],
         ["Latency", duration(answer.millis)],
       ].map(([name, value]) => [name, value || null])}
     />
@@ -129,7 +127,7 @@ function Found({ answer, place, onRemove }) {
     (asking
       ? html`<p class="confirm">
           Delete this key from every replica?
-          <button type="button" class="danger" onClick=${() => onRemove(key)}>Delete</button>
+          <button type="button" class="danger" onClick=${() => onRemove(key, answer.revision)}>Delete</button>
           <button type="button" onClick=${() => setAsking(false)}>Cancel</button>
         </p>`
       : html`<p class="confirm"><button type="button" class="quiet" onClick=${() => setAsking(true)}>Delete…</button></p>`)}
@@ -152,10 +150,10 @@ function Role({ role }) {
   return html`<span class="role ${role}">${role}</span>`;
 }
 
-function Removed({ removed, existed }) {
+function Removed({ removed }) {
   return html`<div class="result good">
     <p class="result-title">
-      <span class="mark" aria-hidden="true">✓</span>${existed ? "Deleted" : "No such key:"} <code><${Text} text=${removed} /></code>
+      <span class="mark" aria-hidden="true">✓</span>Deleted <code><${Text} text=${removed} /></code>
     </p>
   </div>`;
 }

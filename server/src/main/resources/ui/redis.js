@@ -1,50 +1,30 @@
 /** The Redis section: each worker's URL, and what its clients are using. */
 
-import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
-import { ask } from "./api.js";
-import { Card } from "./parts.js";
+import { html } from "./vendor/htm-preact-standalone.js";
+import { Card, Table } from "./parts.js";
+import { PollStatus } from "./poll.js";
 
-/** Each poll makes every worker render its metrics, so it is slower than the others. */
-const POLL_MILLIS = 5_000;
+const COLUMNS = ["Worker", "URL", "Connections", "Blocked clients", "Subscriptions", "Cached scripts"];
 
-/** @typedef {{ id: string, address: string }} Worker */
-/** @typedef {{ port?: number, connections?: number, blockedClients?: number, subscriptions?: number, cachedScripts?: number }} Stats */
+/** @typedef {import("./overview.js").Worker} Worker */
 
-/** @param {{ workers: Worker[] }} properties */
-export function Redis({ workers }) {
-  const [stats, setStats] = useState(null);
-  useEffect(() => {
-    // The page's banner reports a controller that does not respond.
-    const poll = () => document.hidden || load().then(setStats, () => {});
-    const timer = setInterval(poll, POLL_MILLIS);
-    poll();
-    return () => clearInterval(timer);
-  }, []);
-  return stats && html`<${Card} title="Redis" name="redis" aside=${html`<p class="hint">Any worker accepts any key</p>`}>
-    <div class="scroll" tabindex="0" role="group" aria-label="Redis statistics">
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">Worker</th><th scope="col">URL</th><th scope="col" class="numbers">Connections</th>
-            <th scope="col" class="numbers">Blocked clients</th>
-            <th scope="col" class="numbers">Subscriptions</th><th scope="col" class="numbers">Cached scripts</th>
-          </tr>
-        </thead>
-        <tbody>
-          ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} stats=${stats[worker.id] ?? {}} />`)}
-        </tbody>
-      </table>
-    </div>
+/** @param {{ workers: Worker[], polled: import("./poll.js").Polled<import("./overview.js").Overview> }} properties */
+export function Redis({ workers, polled }) {
+  const overview = polled.value;
+  const statsOf = (/** @type {Worker} */ { id }) => {
+    const last = overview?.workers[id];
+    return overview && last && last.ageMillis < 2 * overview.intervalMillis ? last.sample.redis : {};
+  };
+  return html`<${Card} title="Redis" name="redis" aside=${html`<p class="hint">Any worker accepts any key</p>`}>
+    <${PollStatus} polled=${polled} />
+    <${Table} label="Redis statistics" columns=${COLUMNS}>
+      ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} stats=${statsOf(worker)} />`)}
+    <//>
     <p class="hint">In database 1, transactions and scripts can use any keys. Database 0 is sharded across all partitions.</p>
   <//>`;
 }
 
-/** @returns {Promise<Record<string, Stats>>} the statistics by worker ID */
-async function load() {
-  return (await (await ask("/ui/api/redis")).json()).workers;
-}
-
-/** @param {{ worker: Worker, stats: Stats }} properties */
+/** @param {{ worker: Worker, stats: Record<string, number | undefined> }} properties */
 function Row({ worker, stats: { port, connections, blockedClients, subscriptions, cachedScripts } }) {
   return html`<tr>
     <th scope="row">${worker.id}</th>

@@ -29,7 +29,7 @@ export function rightsOf({ grants }) {
   const writes = prefixes("write");
   const within = (prefix) => writes.some((wider) => prefix.startsWith(wider));
   const reads = [...writes, ...prefixes("read").filter((prefix) => !within(prefix))];
-  return { writes, reads, monitor: grants.includes("monitor") };
+  return { writes, reads, monitor: grants.includes("monitor"), admin: grants.includes("admin") };
 }
 
 /** The prefix with which somebody's lists begin: all keys if they may see them. */

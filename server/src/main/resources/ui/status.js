@@ -2,7 +2,8 @@
 
 import { html, useEffect, useRef } from "./vendor/htm-preact-standalone.js";
 import { CONDITION_WORDS, SKEW_WARNING_MILLIS, transfersOf } from "./cluster.js";
-import { Card } from "./parts.js";
+import { DiskCells } from "./disk.js";
+import { Card, Table } from "./parts.js";
 
 const SHOWN_TRANSFERS = 4;
 const SHOWN_REASONS = 6;
@@ -19,6 +20,10 @@ export function Figures({ cluster }) {
     { name: "Not writable", value: counts.unwritable, tone: counts.unwritable > 0 && "bad" },
     { name: "Write quorum", value: summary.writeQuorum, of: summary.replicas },
   ];
+  return html`<${FigureList} figures=${figures} />`;
+}
+
+export function FigureList({ figures }) {
   return html`<dl class="figures">
     ${figures.map(
       ({ name, value, of, tone }) => html`<div key=${name} class="figure ${tone || ""}">
@@ -32,28 +37,18 @@ export function Figures({ cluster }) {
 const STATUS_WORDS = { up: "up", suspected: "suspected", down: "down", draining: "draining" };
 
 /** The workers, one a row. */
-export function Workers({ cluster }) {
+export function Workers({ cluster, overview }) {
   const most = Math.max(1, ...cluster.workers.map((worker) => worker.holds));
   return html`<${Card} title="Workers" name="workers">
     ${cluster.workers.length === 0
       ? html`<p class="empty">No worker has registered. Start one with <code>quorate worker</code>.</p>`
-      : html`<div class="scroll">
-          <table>
-            <thead>
-              <tr>
-                <th scope="col">Worker</th><th scope="col">Status</th><th scope="col">Heartbeat</th>
-                <th scope="col">Leaders / replicas</th><th scope="col">Address</th>
-              </tr>
-            </thead>
-            <tbody>
-              ${cluster.workers.map((worker) => html`<${WorkerRow} key=${worker.id} worker=${worker} most=${most} />`)}
-            </tbody>
-          </table>
-        </div>`}
+      : html`<${Table} label="Workers" columns=${["Worker", "Status", "Heartbeat", "Leaders / replicas", "Data", "Disk", "Address"]}>
+          ${cluster.workers.map((worker) => html`<${WorkerRow} key=${worker.id} worker=${worker} most=${most} overview=${overview} />`)}
+        <//>`}
   <//>`;
 }
 
-function WorkerRow({ worker, most }) {
+function WorkerRow({ worker, most, overview }) {
   const skewed = Math.abs(worker.clockSkewMillis) >= SKEW_WARNING_MILLIS;
   return html`<tr>
     <th scope="row">${worker.id}${worker.zone && html` <span class="muted zone">${worker.zone}</span>`}</th>
@@ -67,6 +62,7 @@ function WorkerRow({ worker, most }) {
       </span>
       <span class="numbers">${worker.leads} / ${worker.holds}</span>
     </td>
+    <${DiskCells} id=${worker.id} overview=${overview} />
     <td class="mono muted address">${worker.address.replace("http://", "")}</td>
   </tr>`;
 }
@@ -154,8 +150,8 @@ function useWorst(remaining) {
 }
 
 /** Says in the title of the window what the page says first. */
-export function useTitle(headline) {
-  const title = headline ? `Quorate: ${headline.text}` : "Quorate";
+export function useTitle(headline, view) {
+  const title = `${view ? `${view} – ` : ""}Quorate${headline ? `: ${headline.text}` : ""}`;
   useEffect(() => {
     document.title = title;
   }, [title]);

@@ -63,6 +63,7 @@ export function Watch({ first, onOpen }) {
     setState({ phase: "stopped" });
   };
   useEffect(() => () => end.current?.(), []);
+  useEffect(() => void (running || setPrefix(first)), [first]);
 
   const start = () => {
     clear();

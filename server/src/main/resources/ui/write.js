@@ -2,8 +2,28 @@
 
 import { html, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
-import { Card, duration, Facts, Failure, Field, Results, Text, useRequest, WorkerChoice } from "./parts.js";
+import { Card, duration, Facts, Failure, Field, Results, Text, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
 import { Timeline } from "./timeline.js";
+
+const MAX_ATTEMPTS = 3;
+
+/** Replaces only the value: the key keeps its TTL and content type. */
+async function replaceValue(key, value, worker, explain) {
+  for (let attempt = 1; ; attempt++) {
+    const replaces = await api.readIfPresent(key, worker);
+    if (replaces?.collection) {
+      const detail = `This key holds a ${api.previewOf(replaces)}. Delete it first.`;
+      throw new api.Problem(0, { title: "Nothing was written", detail, outcome: "not_applied" });
+    }
+    try {
+      return { ...(await api.write(key, value, { replaces, contentType: replaces?.contentType, worker, explain })), kept: replaces };
+    } catch (problem) {
+      if (problem.status !== api.CONDITION_FAILED || attempt === MAX_ATTEMPTS) {
+        throw problem;
+      }
+    }
+  }
+}
 
 export function WriteKey({ workers, prefix, onWritten }) {
   const [key, setKey] = useState("");
@@ -15,7 +35,7 @@ export function WriteKey({ workers, prefix, onWritten }) {
   const submit = (event) => {
     event.preventDefault();
     run(async () => {
-      const written = await api.write(key, value, worker, explain);
+      const written = await replaceValue(key, value, worker, explain);
       onWritten(key);
       return written;
     });
@@ -58,6 +78,8 @@ function Written({ written }) {
       facts=${[
         ["Durable on", `${written.acks} of ${written.replicas} replicas (quorum ${written.quorum})`],
         ["Revision", html`<code>${written.revision}</code>`],
+        ["TTL kept", written.kept?.expiresAt && html`<${TimeLeft} until=${written.kept.expiresAt} />`],
+        ["Content type kept", written.kept?.contentType],
         ["Sent to", written.asked],
         ["Latency", duration(written.millis)],
       ]}

@@ -31,11 +31,11 @@ class PackageStructureTest {
             Map.entry(
                     "core",
                     "access cluster log collection redis redis.collection redis.stream redis.transfer redis.command "
-                            + "backup scan message port wire watch controller.state "
+                            + "backup scan message activity port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lead replica worker"),
-            Map.entry("server.http", "exchange kv outgoing watch controller worker"),
+            Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
             Map.entry("server.redis", "protocol peers pubsub execution command ."),
             Map.entry("server.peer", "frame ."),
             Map.entry("server.store", ". json rocksdb"),

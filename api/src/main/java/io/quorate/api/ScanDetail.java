@@ -4,7 +4,7 @@ package io.quorate.api;
 public enum ScanDetail {
     /** Only the number of keys. */
     COUNT,
-    /** The key and its record without the value's bytes. */
+    /** The key and its record, with the size of the value in place of its bytes. */
     KEYS,
     /** The key and its whole record. */
     VALUES

@@ -13,6 +13,7 @@ import io.quorate.cli.command.admin.ForgetCommand;
 import io.quorate.cli.command.admin.MapCommand;
 import io.quorate.cli.command.admin.SalvageCommand;
 import io.quorate.cli.command.admin.StatusCommand;
+import io.quorate.cli.command.admin.TopCommand;
 import io.quorate.cli.command.admin.UpgradeCommand;
 import io.quorate.cli.command.backup.BackupCommands;
 import io.quorate.cli.command.backup.HistoryCommand;
@@ -71,6 +72,7 @@ enum Subcommand {
     MAP(MapCommand.class),
     STATUS(StatusCommand.class),
     EVENTS(EventsCommand.class),
+    TOP(TopCommand.class),
     CONFIG(ConfigCommand.class),
     DRAIN(DrainCommand.class),
     FORGET(ForgetCommand.class),

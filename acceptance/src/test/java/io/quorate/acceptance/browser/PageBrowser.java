@@ -49,8 +49,14 @@ final class PageBrowser implements AutoCloseable {
 
     /** Opens the console that the cluster's first controller serves. */
     Page open(ClusterUnderTest cluster, ColorScheme scheme) {
+        return open(cluster, scheme, "");
+    }
+
+    /** @param view what follows {@code #/} in its URL */
+    Page open(ClusterUnderTest cluster, ColorScheme scheme, String view) {
         Page page = browser.newPage(new Browser.NewPageOptions().setColorScheme(scheme));
-        page.navigate(cluster.address("c1") + "/");
+        page.setDefaultTimeout(ASSERTION_TIMEOUT_MILLIS);
+        page.navigate(cluster.address("c1") + "/#/" + view);
         return page;
     }
 
@@ -70,6 +76,16 @@ final class PageBrowser implements AutoCloseable {
     static Locator button(Locator card, String name) {
         return card.getByRole(
                 AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    static Locator link(Locator within, String name) {
+        return within.getByRole(
+                AriaRole.LINK, new Locator.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    /** Follows the link to a view. */
+    static void go(Page page, String view) {
+        link(page.locator("header"), view).click();
     }
 
     static void write(Page page, String key, String value) {

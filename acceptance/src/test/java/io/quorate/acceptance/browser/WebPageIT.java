@@ -10,7 +10,9 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
+import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,7 @@ class WebPageIT {
 
     @BeforeAll
     void open() {
-        cluster = ClusterUnderTest.up("web-page");
+        cluster = ClusterUnderTest.inOneProcess("web-page");
         browser = new PageBrowser();
     }
 
@@ -44,7 +46,7 @@ class WebPageIT {
     }
 
     @Test
-    void aKeyIsWrittenAndReadBackFromAReplica() {
+    void aKeyIsWrittenAndReadButNotDeletedOnceItHasChanged() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "page-key", "page-value");
             Locator card = PageBrowser.card(page, "Read a key");
@@ -53,15 +55,37 @@ class WebPageIT {
             assertThat(card).containsText("page-value");
             assertThat(card).containsText("Served by");
             assertThat(card).containsText(Pattern.compile("leader|follower"));
-            assertThat(card).containsText("local");
+            assertThat(card.locator(".facts")).containsText("linearizable");
+
+            PageBrowser.write(page, "page-key", "second-value");
+            assertThat(card).containsText("second-value");
+
+            cluster.putEventually("w1", "page-key", "of somebody else");
+            PageBrowser.button(card, "Delete…").click();
+            PageBrowser.button(card, "Delete").click();
+            assertThat(card).containsText("Not deleted");
+            assertThat(cluster.read("w1", "page-key").body()).contains("of somebody else");
         }
+    }
+
+    @Test
+    void aWriteKeepsTheTtlAndTheContentType() throws IOException {
+        cluster.sendKeyRequest("w1", "PUT", "typed?ttl=1h", Map.of("Content-Type", "text/csv"), "a,b");
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            PageBrowser.write(page, "typed", "c,d");
+            assertThat(PageBrowser.card(page, "Write a key")).containsText(Pattern.compile("TTL kept\\d+ min left"));
+        }
+        HttpResponse<String> read = cluster.sendKeyRequest("w1", "GET", "typed", Map.of(), "");
+        assertThat(read.body()).isEqualTo("c,d");
+        assertThat(read.headers().map()).containsKey("quorate-ttl").containsEntry("content-type", List.of("text/csv"));
     }
 
     @Test
     void theReplicasOfAKeyAreAboveTheFoldAndEachIsRead() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "copied", "thrice");
-            page.navigate(page.url());
+            page.setViewportSize(1_366, 768);
+            page.reload();
             Locator card = PageBrowser.card(page, "Replicas of a key");
             PageBrowser.field(card, "Key").fill("copied");
 
@@ -80,7 +104,7 @@ class WebPageIT {
 
     @Test
     void theConsoleAndTheCliShowElectionEvents() {
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "cluster")) {
             assertThat(PageBrowser.card(page, "Events")).containsText("w1 is elected in");
         }
         assertThat(Quorate.run(Map.of(), List.of("events", "--controller", cluster.address("c1")))
@@ -90,7 +114,7 @@ class WebPageIT {
 
     @Test
     void allWorkersAndPartitionsAreShown() {
-        try (Page page = browser.open(cluster, ColorScheme.DARK)) {
+        try (Page page = browser.open(cluster, ColorScheme.DARK, "cluster")) {
             Locator workers = PageBrowser.card(page, "Workers");
             for (String worker : cluster.workers()) {
                 assertThat(workers.getByRole(
@@ -111,7 +135,7 @@ class WebPageIT {
         try (Jedis client = new Jedis(URI.create(url), REDIS_TIMEOUT_MILLIS)) {
             client.scriptLoad("return 1");
             client.scriptLoad("return 2");
-            try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            try (Page page = browser.open(cluster, ColorScheme.LIGHT, "cluster")) {
                 assertThat(PageBrowser.card(page, "Redis").locator("tbody tr:first-child > *"))
                         .hasText(new String[] {"w1", url, "1", "0", "0", "2"});
             }
@@ -174,6 +198,7 @@ class WebPageIT {
             Locator card = PageBrowser.card(page, "Read a key");
             PageBrowser.field(card, "Key").fill("kept-elsewhere");
             PageBrowser.field(card, "From worker").selectOption(other);
+            PageBrowser.field(card, "Consistency").selectOption("local");
             PageBrowser.button(card, "Read").click();
             assertThat(card).containsText(other + " has no replica of this key.");
             card.getByText(", the leader").click();
@@ -218,6 +243,8 @@ class WebPageIT {
                             .setContentType("application/json")
                             .setBody(stuck)));
             page.navigate(cluster.address("c1") + "/");
+            assertThat(page.getByLabel("Health")).containsText("partitions are not writable. an election needs w2");
+            PageBrowser.go(page, "Cluster");
             assertThat(PageBrowser.card(page, "Replication"))
                     .containsText(Pattern.compile("Partitions \\d+, [\\d, ]+ and \\d+ more: an election needs w2"));
         }
@@ -227,13 +254,14 @@ class WebPageIT {
     void aWrittenKeyIsListedAndFound() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "listed-key", "x");
-            assertThat(PageBrowser.button(PageBrowser.card(page, "Keys"), "listed-key"))
+            page.getByText("List all keys").click();
+            assertThat(PageBrowser.link(PageBrowser.card(page, "Keys"), "listed-key"))
                     .isVisible();
         }
     }
 
     @Test
-    void nothingIsLoadedFromAnotherHostAndNothingFails() {
+    void everyViewFitsAPhoneLoadsNothingFromAnotherHostAndSaysWhenItIsStale() {
         List<String> foreign = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         try (Page page = browser.blank()) {
@@ -244,7 +272,36 @@ class WebPageIT {
             });
             page.onPageError(errors::add);
             page.navigate(cluster.address("c1") + "/");
-            assertThat(PageBrowser.card(page, "Workers")).isVisible();
+            page.setViewportSize(390, 800);
+            Map.of(
+                            "Overview",
+                            "Latency",
+                            "Data",
+                            "Keys",
+                            "Cluster",
+                            "Partitions",
+                            "Activity",
+                            "Slowest requests",
+                            "Backups",
+                            "Backup",
+                            "Access",
+                            "Roles")
+                    .forEach((view, heading) -> {
+                        PageBrowser.go(page, view);
+                        assertThat(page.getByRole(
+                                        AriaRole.HEADING,
+                                        new Page.GetByRoleOptions()
+                                                .setName(heading)
+                                                .setExact(true)))
+                                .isVisible();
+                        assertThat(page.evaluate("document.documentElement.scrollWidth"))
+                                .as(view)
+                                .isEqualTo(390);
+                    });
+            PageBrowser.go(page, "Backups");
+            assertThat(page.locator("main")).containsText("No backup is running");
+            page.route("**/ui/api/backup*", Route::abort);
+            assertThat(page.locator("main")).containsText("Stale: as of");
         }
         assertThat(foreign).isEmpty();
         assertThat(errors).isEmpty();
@@ -268,7 +325,11 @@ class WebPageIT {
             signIn(page, "root", SecuredCluster.PASSWORD);
             PageBrowser.write(page, "signed-in", "x");
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
+            PageBrowser.go(page, "Cluster");
             assertThat(PageBrowser.card(page, "Redis")).containsText("redis://");
+            PageBrowser.go(page, "Access");
+            assertThat(PageBrowser.card(page, "Users")).containsText("ann");
+            assertThat(PageBrowser.card(page, "Roles")).containsText("read:app/");
             page.getByText("Sign out").click();
             assertThat(page.getByText("Sign in")).isVisible();
         }
@@ -281,14 +342,18 @@ class WebPageIT {
             secured.send("PUT", "/ui/api/kv/app%2F1", "{\"value\":\"mine\"}");
             page.getByText("Sign in").click();
             signIn(page, "ann", SecuredCluster.PASSWORD);
-            Locator keys = PageBrowser.card(page, "Keys");
-            PageBrowser.button(keys, "app/1").click();
-            assertThat(PageBrowser.card(page, "Read a key")).containsText("mine");
             assertThat(page.getByText("You can read keys with prefix app/.")).isVisible();
+            assertThat(page.getByLabel("Views").getByRole(AriaRole.LINK)).hasText(new String[] {"Overview", "Data"});
             assertThat(PageBrowser.card(page, "Workers")).isHidden();
-            assertThat(PageBrowser.card(page, "Redis")).isHidden();
+            PageBrowser.go(page, "Data");
+            Locator keys = PageBrowser.card(page, "Keys");
+            PageBrowser.link(keys, "1").click();
+            assertThat(PageBrowser.card(page, "Key")).containsText("mine");
+            assertThat(page.getByText(Pattern.compile("Edit|Delete"))).hasCount(0);
             PageBrowser.field(keys, "Prefix").fill("signed");
             assertThat(keys).containsText("The roles of ann do not allow this.");
+            PageBrowser.go(page, "Overview");
+            PageBrowser.go(page, "Data");
 
             Locator watch = PageBrowser.card(page, "Watch");
             PageBrowser.button(watch, "Start").click();

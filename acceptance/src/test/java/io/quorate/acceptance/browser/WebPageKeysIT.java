@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static io.quorate.acceptance.browser.PageBrowser.button;
 import static io.quorate.acceptance.browser.PageBrowser.card;
 import static io.quorate.acceptance.browser.PageBrowser.field;
+import static io.quorate.acceptance.browser.PageBrowser.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,8 +13,11 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +74,7 @@ class WebPageKeysIT {
     }
 
     private static Locator found(Page page) {
-        return card(page, "Keys").getByRole(AriaRole.LISTITEM);
+        return card(page, "Keys").locator("tbody tr");
     }
 
     private static Locator changes(Page page) {
@@ -80,6 +84,7 @@ class WebPageKeysIT {
     private static Locator list(Page page, String prefix) {
         Locator card = card(page, "Keys");
         field(card, "Prefix").fill(prefix);
+        assertThat(page).hasURL(Pattern.compile("prefix=" + prefix.replace("/", "%2F") + "$"));
         return card;
     }
 
@@ -91,80 +96,86 @@ class WebPageKeysIT {
     }
 
     @Test
-    void keysAreListedByPrefixInPages() {
+    void keysAreListedInPagesAndDeletedByPrefixAfterACount() {
         String items = IntStream.range(0, 120)
                 .mapToObj("{\"op\":\"put\",\"key\":\"paged/%03d\",\"value\":\"v\"}"::formatted)
                 .collect(Collectors.joining(","));
         assertThat(cluster.post("w1", "/batch", "{\"items\":[" + items + "]}").status())
                 .isEqualTo(200);
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             Locator card = list(page, "paged/");
-            assertThat(card).containsText("Keys 1 to 50");
+            assertThat(card).containsText("Rows 1 to 50");
             assertThat(found(page)).hasCount(50);
-            assertThat(found(page).first()).containsText("paged/000");
+            assertThat(found(page).first()).containsText("000");
             assertThat(button(card, "Previous")).isDisabled();
             button(card, "Next").click();
-            assertThat(card).containsText("Keys 51 to 100");
-            assertThat(found(page).first()).containsText("paged/050");
+            assertThat(card).containsText("Rows 51 to 100");
+            assertThat(found(page).first()).containsText("050");
             button(card, "Next").click();
-            assertThat(card).containsText("Keys 101 to 120");
+            assertThat(card).containsText("Rows 101 to 120");
             assertThat(found(page)).hasCount(20);
             assertThat(button(card, "Next")).isDisabled();
             button(card, "Previous").click();
-            assertThat(found(page).first()).containsText("paged/050");
+            assertThat(found(page).first()).containsText("050");
             button(card, "Count all").click();
-            assertThat(card).containsText("120 keys in total.");
+            assertThat(card).containsText("120 keys with the prefix paged/.");
             list(page, "paged/11");
             assertThat(found(page)).hasCount(10);
-            assertThat(card).containsText("Keys 1 to 10");
+            button(card, "Delete prefix…").click();
+            button(card, "Delete 10 keys").click();
+            assertThat(card).containsText("Done: 10 keys deleted.");
+            assertThat(card).containsText("No keys have this prefix.");
+            assertThat(cluster.get("w1", "/kv?prefix=paged/&count").text("count"))
+                    .isEqualTo("110");
         }
     }
 
     @Test
     void aPrefixWithoutKeysShowsAnEmptyMessage() {
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             assertThat(list(page, "nobody/")).containsText("No keys have this prefix.");
             assertThat(found(page)).hasCount(0);
         }
     }
 
     @Test
-    void aListedKeyShowsItsRevisionAndTtlAndOpensInTheReadForm() {
+    void aListedKeyShowsItsTypeSizeAndTtlAndUpdatesItself() {
         put("w1", "shown/a?ttl=1h", "a value");
         put("w1", "shown/b", "x");
-        try (Page page = browser.open(cluster, ColorScheme.DARK)) {
+        try (Page page = browser.open(cluster, ColorScheme.DARK, "data")) {
             list(page, "shown/");
             assertThat(found(page)).hasCount(2);
-            assertThat(found(page).first()).containsText(Pattern.compile("\\d+-\\d+"));
+            assertThat(found(page).first()).containsText("string7 B");
             assertThat(found(page).first()).containsText(Pattern.compile("\\d+ min left"));
             assertThat(found(page).last()).not().containsText("left");
-            button(card(page, "Keys"), "shown/a").click();
-            Locator read = card(page, "Read a key");
-            assertThat(field(read, "Key")).hasValue("shown/a");
+            link(card(page, "Keys"), "a").click();
+            Locator read = card(page, "Key");
             assertThat(read).containsText("a value");
-            assertThat(read).containsText("TTL");
             assertThat(read).containsText(Pattern.compile("\\d+ min left"));
+            cluster.putEventually("w1", "shown/a", "a later value");
+            assertThat(read).containsText("a later value");
+            assertThat(found(page).first()).containsText("13 B");
         }
     }
 
     @Test
     void aCollectionIsListedReadInPagesAndDeleted() {
         try (Jedis redis = new Jedis("127.0.0.1", cluster.port() - 999, TIMEOUT_MILLIS);
-                Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             redis.rpush(
                     "queue/mail",
                     IntStream.range(0, 30).mapToObj("<b>job %d"::formatted).toArray(String[]::new));
-            assertThat(list(page, "queue/")).containsText("list, 30 elements");
-            button(card(page, "Keys"), "queue/mail").click();
-            Locator read = card(page, "Read a key");
+            assertThat(list(page, "queue/")).containsText("list30 elements");
+            link(card(page, "Keys"), "mail").click();
+            Locator read = card(page, "Key");
             assertThat(read.getByRole(AriaRole.CELL)).hasCount(25);
-            assertThat(card(page, "Replicas of a key")).containsText("list, 30 elements");
             redis.rpush("queue/mail", "late");
             button(read, "Next").click();
             assertThat(read).containsText("Elements 26 to 31");
             assertThat(read).containsText("The collection has changed");
             assertThat(read.getByRole(AriaRole.CELL).first()).hasText("<b>job 25");
             assertThat(button(read, "Next")).isDisabled();
+            assertThat(read).containsText("list, 31 elements");
             button(read, "Delete…").click();
             button(read, "Delete").click();
             assertThat(read).containsText("Deleted");
@@ -176,7 +187,7 @@ class WebPageKeysIT {
     void keysAreListedWithoutValuesAndAFailedListingIsRetried() {
         put("w1", "again/a", "v");
         List<String> requests = new ArrayList<>();
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             page.route("**/ui/api/kv?prefix=again*", route -> {
                 requests.add(route.request().url());
                 if (requests.size() == 1) {
@@ -196,13 +207,53 @@ class WebPageKeysIT {
         put("w1", "odd/%E2%80%AEfdp.exe", "v");
         put("w1", "odd/%0Aline%01", "v");
         put("w1", "odd/" + "k".repeat(200), "v");
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             Locator card = list(page, "odd/");
             assertThat(found(page)).hasCount(3);
-            assertThat(button(card, "odd/\\u202efdp.exe")).isVisible();
-            assertThat(button(card, "odd/\\nline\\u0001")).isVisible();
+            assertThat(link(card, "\\u202efdp.exe")).isVisible();
+            assertThat(link(card, "\\nline\\u0001")).isVisible();
             assertThat(found(page).all())
                     .allSatisfy(item -> assertThat(item.boundingBox().height).isLessThan(80));
+        }
+    }
+
+    @Test
+    void aBinaryValueIsUploadedShownInHexEditedAndDownloaded() throws IOException {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?keyBase64=Ymlu/w%3D%3D")) {
+            Locator key = card(page, "Key");
+            button(key, "Create").click();
+            field(key, "Upload a file")
+                    .setInputFiles(new FilePayload("a.png", "image/png", new byte[] {'<', '\r', -1}));
+            assertThat(key).containsText("From a.png");
+            button(key, "Save").click();
+            assertThat(key.getByLabel("Value", new Locator.GetByLabelOptions().setExact(true)))
+                    .containsText("3c 0d ff");
+            button(key, "Edit").click();
+            field(key, "Value, in hexadecimal").fill("3c 0d f");
+            button(key, "Save").click();
+            assertThat(key).containsText("pairs of hexadecimal digits");
+            field(key, "Value, in hexadecimal").fill("3c 0d fe");
+            button(key, "Save").click();
+            assertThat(key.locator("pre")).containsText("3c 0d fe");
+            assertThat(key).containsText("image/png");
+
+            Path file =
+                    page.waitForDownload(() -> button(key, "Download").click()).path();
+            assertThat(Files.readAllBytes(file)).containsExactly('<', '\r', -2);
+        }
+    }
+
+    @Test
+    void jsonIsIndentedWithoutChangingItAndAHugeValueIsCut() throws IOException {
+        Map<String, String> text = Map.of("Content-Type", "text/plain");
+        cluster.sendKeyRequest("w1", "PUT", "json", text, "{\"n\":12345678901234567890,\"n\":[\"<i>,\\\"]\",{}]}");
+        cluster.sendKeyRequest("w1", "PUT", "huge", text, (Character.toString(0x202e) + "<b>").repeat(170_000));
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=json")) {
+            assertThat(card(page, "Key").locator("pre").textContent())
+                    .isEqualTo("{\n  \"n\": 12345678901234567890,\n  \"n\": [\n    \"<i>,\\\"]\",\n    {}\n  ]\n}");
+            page.navigate(cluster.address("c1") + "/#/data?key=huge");
+            assertThat(card(page, "Key")).containsText("The beginning of 996 KiB");
+            assertThat(card(page, "Key").locator("pre")).containsText("\\u202e<b>\\u202e<b>");
         }
     }
 
@@ -210,12 +261,12 @@ class WebPageKeysIT {
     void theKeyListIsASingleTabStop() {
         put("w1", "stop/a", "v");
         put("w1", "stop/b", "v");
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             Locator card = list(page, "stop/");
             assertThat(found(page)).hasCount(2);
-            button(card, "stop/a").focus();
+            link(card, "a").focus();
             page.keyboard().press("ArrowDown");
-            assertThat(button(card, "stop/b")).isFocused();
+            assertThat(link(card, "b")).isFocused();
             page.keyboard().press("Tab");
             assertThat(button(card, "Count all")).isFocused();
         }
@@ -225,17 +276,18 @@ class WebPageKeysIT {
     void keysCanBeListedForOneWorker() {
         put("w1", "held/a", "v");
         String holder = cluster.get("c1", "/map?key=held/a").text("primaryId");
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             Locator card = list(page, "held/");
+            assertThat(found(page)).hasCount(1);
             field(card, "Stored on").selectOption(holder);
             assertThat(card).containsText("Keys in the replicas on " + holder);
-            assertThat(button(card, "held/a")).isVisible();
+            assertThat(link(card, "held/a")).isVisible();
         }
     }
 
     @Test
     void aWatchShowsPutsDeletesAndExpirationsNewestFirst() {
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             Locator card = watch(page, "seen/");
             assertThat(card).containsText(THROUGH);
             put("w1", "seen/a", "first");
@@ -253,13 +305,13 @@ class WebPageKeysIT {
             button(card, "Stop").click();
             assertThat(button(card, "Start")).isVisible();
             button(card, "seen/b").first().click();
-            assertThat(field(card(page, "Read a key"), "Key")).hasValue("seen/b");
+            assertThat(card(page, "Key")).containsText("seen/b");
         }
     }
 
     @Test
     void aWatchResumesWithoutAGapAfterItsWorkerIsKilled() {
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             Locator card = watch(page, "kept/");
             assertThat(card).containsText(THROUGH);
             put("w1", "kept/before", "v");
@@ -286,7 +338,7 @@ class WebPageKeysIT {
     @Test
     void aWatchRetriesAfterAnErrorAndReportsMissedChanges() {
         List<String> requests = new ArrayList<>();
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             page.route("**/ui/api/watch?*", route -> {
                 requests.add(route.request().url());
                 switch (requests.size()) {
@@ -311,7 +363,7 @@ class WebPageKeysIT {
 
     @Test
     void aWatchThatKeepsDisconnectingBacksOff() {
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             page.route("**/ui/api/watch?*", route -> route.fulfill(lines(HEARTBEAT)));
             Locator card = watch(page, "ending/");
             assertThat(card).containsText("Retrying in 2 s");
@@ -324,7 +376,7 @@ class WebPageKeysIT {
         String later = "{\"event\":\"of-a-later-release\",\"position\":\"later\"}";
         String change = "{\"event\":\"delete\",\"key\":\"over/a\",\"revision\":\"7-41\",\"timeMillis\":1,"
                 + "\"partition\":0,\"position\":\"last\"}";
-        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             page.route("**/ui/api/watch?*", route -> route.fulfill(lines(HEARTBEAT, later, change)));
             Locator card = watch(page, "over/");
             assertThat(changes(page).first()).containsText("over/a");

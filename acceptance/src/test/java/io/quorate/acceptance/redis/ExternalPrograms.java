@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Runs the programs in {@code src/test/programs}, which exit with 0 if their assertions hold. */
-final class ExternalPrograms {
+public final class ExternalPrograms {
     private static final Path SOURCES = Path.of("src/test/programs").toAbsolutePath();
     private static final Duration RUN_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(10);
@@ -24,7 +24,7 @@ final class ExternalPrograms {
 
     private ExternalPrograms() {}
 
-    static void run(String file, List<String> urls) throws IOException, InterruptedException {
+    public static void run(String file, List<String> urls) throws IOException, InterruptedException {
         String source = SOURCES.resolve(file).toString();
         switch (file.substring(file.lastIndexOf('.'))) {
             case ".py" -> run(List.of(PYTHON, source), urls, Map.of("PYTHONDONTWRITEBYTECODE", "1"));

@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Detects whether output goes to a terminal. */
 public final class Terminal {
+    /** Clears the screen. */
+    public static final String CLEAR = "\u001b[H\u001b[2J";
+
     private Terminal() {}
 
     public static boolean isStdout() {

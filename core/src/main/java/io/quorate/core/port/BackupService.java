@@ -31,6 +31,22 @@ public interface BackupService {
 
     Status status();
 
+    /**
+     * The restore points in the target's catalog. The component names are JSON members.
+     *
+     * @param readMillis when the catalog was read
+     * @param spans the last periods without a gap, oldest first
+     * @param problems the files that are lost, or why the catalog could not be read
+     */
+    record Timeline(long readMillis, List<Span> spans, List<String> problems) {
+        public record Span(long firstMillis, long lastMillis, long points) {}
+    }
+
+    /** Returns the running backup's timeline as last read, and reads it again in the background if it is old. */
+    default Optional<Timeline> timeline() {
+        return Optional.empty();
+    }
+
     /** Writes the restore points that an idle cluster has deferred. Calls back when done, or after one second. */
     default void flush(Runnable callback) {
         callback.run();

@@ -10,6 +10,9 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
+import io.quorate.core.activity.HotKeys;
+import io.quorate.core.activity.SlowRequests;
+import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.redis.RunOutcome;
@@ -71,6 +74,14 @@ public interface WorkerService {
     ClusterMap map();
 
     WorkerStatus status();
+
+    /** Returns the counters and sizes from which the controllers build the overview. */
+    WorkerSample sample();
+
+    /** Returns what this worker's clients have done recently, without regard to permissions. */
+    Activity activity();
+
+    record Activity(HotKeys.Rates rates, List<SlowRequests.Request> slowest) {}
 
     /** The checks of {@code /rolloutz} by name: a rolling upgrade may continue when all of them pass. */
     default SequencedMap<String, Boolean> rolloutChecks() {

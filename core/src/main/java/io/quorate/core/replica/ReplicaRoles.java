@@ -205,6 +205,11 @@ public final class ReplicaRoles implements Replica.Role {
         }
     }
 
+    /** Returns the estimated size in the store, including unflushed data. */
+    public long sizeBytes() {
+        return storedBytes + replica.table().unflushedBytes();
+    }
+
     public PartitionReport report() {
         return new PartitionReport(
                 partition,
@@ -214,7 +219,7 @@ public final class ReplicaRoles implements Replica.Role {
                 replica.log().last(),
                 replica.commitIndex(),
                 replica.table().applied().index(),
-                storedBytes + replica.table().unflushedBytes(),
+                sizeBytes(),
                 replica.isDamaged(),
                 leader == null ? List.of() : leader.peers());
     }

@@ -7,6 +7,7 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class MergedScan implements PartitionScans {
     private final Bytes prefix;
     private final int limit;
     private final ScanDetail detail;
+    private final Delimiters delimiters;
     private final int requestLimit;
     private final int requestBytes;
     private final Cursor[] cursors;
@@ -61,6 +63,10 @@ public final class MergedScan implements PartitionScans {
     private final TreeMap<Bytes, Cursor> evictable = new TreeMap<>();
 
     private final List<KeyedRecord> records = new ArrayList<>();
+
+    /** The keys below this are in the group of the last emitted key, and are skipped. */
+    private Bytes floor = Bytes.EMPTY;
+
     private long bytes;
     private long bufferedBytes;
     private int inFlight;
@@ -75,6 +81,12 @@ public final class MergedScan implements PartitionScans {
      * @param detail anything but {@link ScanDetail#COUNT}
      */
     public MergedScan(int partitions, Bytes prefix, Bytes from, int limit, ScanDetail detail) {
+        this(partitions, prefix, from, limit, detail, Delimiters.NONE);
+    }
+
+    /** Creates a scan that emits only the first key of each group, without reading the others. */
+    public MergedScan(int partitions, Bytes prefix, Bytes from, int limit, ScanDetail detail, Delimiters delimiters) {
+        this.delimiters = delimiters;
         int[] asked = PartitionScans.partitionsWith(prefix, partitions);
         this.prefix = prefix;
         this.limit = limit;
@@ -95,8 +107,8 @@ public final class MergedScan implements PartitionScans {
         while (!finished && inFlight < MAX_IN_FLIGHT && !pending.isEmpty()) {
             Cursor cursor = pending.removeFirst();
             inFlight++;
-            requests.add(new ScanRequest(
-                    cursor.partition, prefix, cursor.next.orElseThrow(), requestLimit, requestBytes, detail));
+            Bytes from = Collections.max(List.of(cursor.next.orElseThrow(), floor));
+            requests.add(new ScanRequest(cursor.partition, prefix, from, requestLimit, requestBytes, detail));
         }
         return requests;
     }
@@ -154,8 +166,11 @@ public final class MergedScan implements PartitionScans {
         KeyedRecord first = cursor.buffered.removeFirst();
         evictable.remove(first.key());
         bufferedBytes -= size(first);
-        records.add(first);
-        bytes += first.key().length() + first.record().value().bytes().length();
+        if (first.key().compareTo(floor) >= 0) {
+            records.add(first);
+            bytes += first.key().length() + first.record().value().bytes().length();
+            floor = delimiters.after(prefix, first.key());
+        }
         unknown++;
         updateHead(cursor);
         finished = records.size() >= limit || bytes >= MAX_BYTES;
@@ -192,9 +207,7 @@ public final class MergedScan implements PartitionScans {
     /** Returns the lower bound of the next page, or empty if this page is the last. */
     public Optional<Bytes> next() {
         boolean last = failure.isEmpty() && unknown == 0 && heads.isEmpty();
-        return last || records.isEmpty()
-                ? Optional.empty()
-                : Optional.of(records.getLast().key().successor());
+        return last || records.isEmpty() ? Optional.empty() : Optional.of(floor);
     }
 
     public Optional<ScanOutcome.NotServed> failure() {

@@ -6,6 +6,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
+import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -71,6 +72,7 @@ final class Gateway {
     private final Freshness freshness;
     private final RetrySlots slots;
     private final BlockedClients blocked;
+    private final SlowRequests slowRequests = new SlowRequests();
 
     /** When to look for Redis requests whose replies are overdue. */
     private long nextResendNanos = Long.MAX_VALUE;
@@ -97,6 +99,10 @@ final class Gateway {
     /** The partition's term in the map; 0 if it has none. */
     long term(int partition) {
         return map.route(partition).map(PartitionRoute::term).orElse(0L);
+    }
+
+    SlowRequests slowRequests() {
+        return slowRequests;
     }
 
     Freshness freshness() {
@@ -314,7 +320,7 @@ final class Gateway {
             return;
         }
         waiting.remove(request.requestId);
-        request.location = new Location.Local();
+        request.moveTo(new Location.Local(), context.nanos());
         leader.get()
                 .handleRequest(
                         new Origin.Local(request.requestId, request.user),
@@ -324,7 +330,7 @@ final class Gateway {
 
     private void forward(GatewayRequest request, String worker, PartitionRoute route) {
         waiting.remove(request.requestId);
-        request.location = new Location.Forwarded(worker, route.term());
+        request.moveTo(new Location.Forwarded(worker, route.term()), context.nanos());
         request.forwardedNanos = context.nanos();
         if (request.request instanceof ClientRequest.Run) {
             resendBy(context.nanos() + RESEND_NANOS);
@@ -348,7 +354,7 @@ final class Gateway {
     }
 
     private void park(GatewayRequest request, long retryAtNanos) {
-        request.location = new Location.Waiting(retryAtNanos);
+        request.moveTo(new Location.Waiting(retryAtNanos), context.nanos());
         nextRetryNanos = Math.min(nextRetryNanos, retryAtNanos);
         waiting.put(request.requestId, request);
         context.wakeBy(retryAtNanos);
@@ -515,6 +521,14 @@ final class Gateway {
 
     private void finish(GatewayRequest request, ClientReply response) {
         remove(request);
+        if (slowRequests.admits(context.nanos() - request.receivedNanos, context.nanos())) {
+            partitionOf(request)
+                    .ifPresent(partition -> slowRequests.add(
+                            request.request,
+                            partition,
+                            request.timing(context.self.worker(), context.nanos()),
+                            context.now()));
+        }
         respond(request, response);
     }
 

@@ -7,6 +7,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -71,17 +72,45 @@ final class GatewayRequest {
 
     Location location = new Location.Waiting(0);
 
+    /** When the request reached its location, and the time that it spent in earlier ones. */
+    private long movedNanos;
+
+    private long waitedNanos;
+    private long retriedNanos;
+
     Deadlines.@Nullable Slot deadline;
 
     GatewayRequest(long requestId, ClientRequest request, long receivedNanos, long deadlineNanos) {
         this.requestId = requestId;
         this.request = request;
         this.receivedNanos = receivedNanos;
+        this.movedNanos = receivedNanos;
         this.deadlineNanos = deadlineNanos;
         this.bytes = switch (request) {
             case ClientRequest.Write(WriteRequest write) -> EntrySizes.of(write.commands());
             case ClientRequest.Run(RunRequest run) -> run.bytes();
             default -> 0;
+        };
+    }
+
+    void moveTo(Location next, long nowNanos) {
+        if (location instanceof Location.Waiting) {
+            waitedNanos += nowNanos - movedNanos;
+        } else {
+            retriedNanos += nowNanos - movedNanos;
+        }
+        location = next;
+        movedNanos = nowNanos;
+    }
+
+    /** Returns where the time went, for a request that ends now. */
+    SlowRequests.Timing timing(String self, long nowNanos) {
+        long lastNanos = nowNanos - movedNanos;
+        return switch (location) {
+            case Location.Waiting _ -> new SlowRequests.Timing(waitedNanos + lastNanos, retriedNanos, 0, "");
+            case Location.Local _ -> new SlowRequests.Timing(waitedNanos, retriedNanos, lastNanos, self);
+            case Location.Forwarded(String leader, long _) ->
+                new SlowRequests.Timing(waitedNanos, retriedNanos, lastNanos, leader);
         };
     }
 

@@ -22,6 +22,8 @@ final class MemoryLimiter {
 
     ReplicaTotals totals() {
         int led = 0;
+        long storedBytes = 0;
+        long ledBytes = 0;
         long tableBytes = 0;
         long unflushedBytes = 0;
         long logBytes = 0;
@@ -32,6 +34,8 @@ final class MemoryLimiter {
         for (ReplicaRoles roles : replicas.all()) {
             Replica replica = roles.replica();
             led += roles.leads() ? 1 : 0;
+            storedBytes += roles.sizeBytes();
+            ledBytes += roles.leads() ? roles.sizeBytes() : 0;
             tableBytes += replica.table().bytes();
             unflushedBytes += replica.table().unflushedBytes();
             logBytes += replica.log().bytes();
@@ -43,6 +47,8 @@ final class MemoryLimiter {
         return new ReplicaTotals(
                 replicas.all().size(),
                 led,
+                storedBytes,
+                ledBytes,
                 tableBytes,
                 unflushedBytes,
                 logBytes,

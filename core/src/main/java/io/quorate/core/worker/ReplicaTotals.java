@@ -4,6 +4,8 @@ package io.quorate.core.worker;
  * Totals over all replicas of a worker.
  *
  * @param led the number of leaders
+ * @param storedBytes the estimated size of all replicas
+ * @param ledBytes the same for the leaders
  * @param tableBytes memtables and read caches
  * @param unflushedBytes memtables that have not been flushed
  * @param logBytes entries in memory
@@ -15,6 +17,8 @@ package io.quorate.core.worker;
 public record ReplicaTotals(
         int replicas,
         int led,
+        long storedBytes,
+        long ledBytes,
         long tableBytes,
         long unflushedBytes,
         long logBytes,
@@ -22,5 +26,5 @@ public record ReplicaTotals(
         long idempotencyRecords,
         boolean awaitsClearing,
         boolean awaitsDrop) {
-    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, false, false);
+    public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
 }

@@ -2,6 +2,7 @@ package io.quorate.core.worker;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -404,6 +405,11 @@ public final class WorkerCore {
     /** Returns the number of client requests received, directly or forwarded. */
     public long requestCount() {
         return context.requestCount();
+    }
+
+    /** Returns the slowest recent requests that this worker sent to leaders, slowest first. */
+    public List<SlowRequests.Request> slowRequests(Now now) {
+        return gateway.slowRequests().recent(now.monotonicNanos());
     }
 
     /** Takes reports of all replicas held. */

@@ -29,6 +29,7 @@ final class MergedScanTest {
 
     private final List<TreeSet<Bytes>> partitions = new ArrayList<>();
     private int valueBytes = 1;
+    private int requests;
 
     private void spread(int count, int keys, Random random) {
         for (int i = 0; i < count; i++) {
@@ -40,6 +41,7 @@ final class MergedScanTest {
     }
 
     private ScanOutcome reply(ScanRequest request) {
+        requests++;
         List<Bytes> wanted = partitions.get(request.partition()).tailSet(request.start(), true).stream()
                 .filter(key -> key.startsWith(request.prefix()))
                 .toList();
@@ -92,6 +94,35 @@ final class MergedScanTest {
         CountScan count = new CountScan(partitions.size(), Bytes.utf8(prefix));
         run(count, random);
         assertThat(count.count()).isEqualTo(found.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void eachGroupAppearsOnceWithoutItsKeysBeingRead(long seed) {
+        Random random = new Random(seed);
+        spread(4, 0, random);
+        for (int i = 0; i < 6_000; i++) {
+            String key = i < 6
+                    ? List.of("p:", "p:a", "p:a;", "p:b0", "p:c/", "q:").get(i)
+                    : "p:" + "ab".charAt(i % 2) + ":/".charAt(i % 2) + i;
+            partitions.get(random.nextInt(4)).add(Bytes.utf8(key));
+        }
+        Delimiters delimiters = new Delimiters(":/");
+        Bytes prefix = Bytes.utf8("p:");
+        List<String> rows = new ArrayList<>();
+        for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent(); ) {
+            MergedScan scan = new MergedScan(4, prefix, from.get(), (int) seed, ScanDetail.KEYS, delimiters);
+            run(scan, random);
+            scan.records()
+                    .forEach(each -> rows.add(delimiters
+                            .group(prefix, each.key())
+                            .orElse(each.key())
+                            .toString()));
+            from = scan.next();
+        }
+
+        assertThat(rows).containsExactly("p:", "p:a", "p:a:", "p:a;", "p:b/", "p:b0", "p:c/");
+        assertThat(requests).isLessThan(50);
     }
 
     private List<Bytes> all(String prefix) {

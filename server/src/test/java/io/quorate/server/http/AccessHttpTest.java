@@ -3,6 +3,7 @@ package io.quorate.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelPipeline;
+import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Authorizer;
@@ -12,9 +13,13 @@ import io.quorate.core.access.Denial;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.activity.HotKeys;
+import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.core.port.WorkerService;
 import io.quorate.server.http.exchange.Certificates;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.HeartbeatJson;
@@ -46,6 +51,7 @@ class AccessHttpTest {
             .withUser("root", new User("secret", List.of(AccessRules.ADMIN)))
             .withUser("ann", new User("secret", List.of("reader")))
             .withUser("mo", new User("secret", List.of("reader", "monitor")))
+            .withUser("ops", new User("secret", List.of("monitor")))
             .withUser("none", new User("secret", List.of()))
             .with(Security.REQUIRED);
 
@@ -56,7 +62,11 @@ class AccessHttpTest {
             Map.entry("/partitions", "monitor"),
             Map.entry("/ui/api/cluster", "monitor"),
             Map.entry("/ui/api/events", "monitor"),
-            Map.entry("/ui/api/redis", "monitor"),
+            Map.entry("/ui/api/overview", "monitor"),
+            Map.entry("/ui/api/backup", "monitor"),
+            Map.entry("/admin/activity", "monitor"),
+            Map.entry("/activity", "monitor"),
+            Map.entry("/stats", "process"),
             Map.entry("/admin/settings get", "monitor"),
             Map.entry("/admin/settings head", "monitor"),
             Map.entry("/admin/settings post", "admin"),
@@ -117,6 +127,25 @@ class AccessHttpTest {
     private final FakeWorkerService workerService = new FakeWorkerService("w1");
     private final int worker = fixture.worker(workerService, settings());
     private final int controller = fixture.controller(controllerService, settings());
+
+    @Test
+    void theActivityShowsOnlyKeysThatTheUserMayRead() throws IOException {
+        access.update(RULES);
+        Bytes key = Bytes.utf8("secret-key");
+        var slow = new SlowRequests.Request(
+                new Now(0, 0), "read", Optional.of(key), 1, 0, new SlowRequests.Timing(0, 0, 7_000, "w1"));
+        workerService.map = new ClusterMap(3, Optional.empty(), 1, 3, 2, Map.of(), Map.of());
+        workerService.activity =
+                new WorkerService.Activity(new HotKeys.Rates(Map.of(key, 9.0), Map.of(0, 9.0)), List.of(slow));
+
+        assertThat(HttpFixture.send(worker, "GET", "/activity", basic("mo", "secret"))
+                        .text())
+                .contains("\"keys\":[{\"key\":\"secret-key\"", "\"read\",\"key\":\"secret-key\"");
+        assertThat(HttpFixture.send(worker, "GET", "/activity", basic("ops", "secret"))
+                        .text())
+                .contains("\"perSecond\":9.0", "\"leaderMicros\":7")
+                .doesNotContain("secret-key");
+    }
 
     /** Stores passwords in plaintext. */
     private final class Plain implements AccessService {

@@ -18,8 +18,12 @@ import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.activity.HotKeys;
+import io.quorate.core.activity.Traffic;
+import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
@@ -54,6 +58,8 @@ final class FakeWorkerService implements WorkerService {
     final List<ReadRequest> reads = new ArrayList<>();
     final List<ScanRequest> scans = new ArrayList<>();
     /** Pending watch requests, oldest first. */
+    volatile Activity activity = new Activity(new HotKeys.Rates(Map.of(), Map.of()), List.of());
+
     final List<Watch> watches = new CopyOnWriteArrayList<>();
 
     record Watch(WatchRequest request, Consumer<WatchOutcome> callback) {}
@@ -237,5 +243,16 @@ final class FakeWorkerService implements WorkerService {
     @Override
     public WorkerStatus status() {
         return new WorkerStatus(id, Optional.of(CLUSTER), 4, 48, 16, false, checks, ClusterSamples.SOFTWARE);
+    }
+
+    @Override
+    public WorkerSample sample() {
+        var redis = new WorkerSample.Redis(0, 0, 0, 0, 0);
+        return new WorkerSample(1, Traffic.Totals.NONE, 0, 0, 0, 0, 0, Optional.empty(), redis);
+    }
+
+    @Override
+    public Activity activity() {
+        return activity;
     }
 }

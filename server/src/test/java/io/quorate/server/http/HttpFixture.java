@@ -30,7 +30,6 @@ final class HttpFixture implements AutoCloseable {
     final Vertx vertx = Vertx.vertx();
     final FakeGroupService group = new FakeGroupService();
     final List<String> metered = java.util.Collections.synchronizedList(new ArrayList<>());
-    volatile String workerMetrics = "quorate_up 1\n";
     private final RequestMeter meter =
             (route, method, status, nanos) -> metered.add(method + " " + route + " " + status);
     private final List<WorkerHttp> workers = new ArrayList<>();
@@ -56,7 +55,7 @@ final class HttpFixture implements AutoCloseable {
                 context,
                 fake,
                 settings,
-                () -> workerMetrics,
+                () -> "quorate_up 1\n",
                 meter,
                 cursor -> cursor == 7
                         ? java.util.Optional.of(io.quorate.api.Bytes.utf8("0000key"))

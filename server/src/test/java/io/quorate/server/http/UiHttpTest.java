@@ -96,6 +96,22 @@ class UiHttpTest {
     }
 
     @Test
+    void aWriteCarriesItsConditionTtlAndContentType() throws IOException {
+        first.store(Bytes.utf8("k"), Value.json("v"), new Revision(3, 7));
+        sendBody(
+                port,
+                "PUT",
+                "/ui/api/kv/k?worker=w1&raw=true&ttl=5s",
+                "<b>",
+                "Content-Type: text/html",
+                "If-Match: \"3-7\"");
+
+        assertThat((Command.Put) first.commands.getFirst())
+                .returns(Value.raw(Bytes.utf8("<b>"), "text/html"), Command.Put::value)
+                .satisfies(put -> assertThat(put.toString()).contains("3-7", "5000"));
+    }
+
+    @Test
     void aWorkersErrorIsForwarded() throws IOException {
         first.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "1 of 3 replicas is there"));
         ReceivedResponse refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
@@ -221,24 +237,6 @@ class UiHttpTest {
 
         lose(0, WorkerView.Status.DOWN);
         assertThat(send(port, "GET", "/ui/api/keys").text()).isEqualTo(partial.text());
-    }
-
-    @Test
-    void redisStatisticsAreReadFromTheMetricsOfTheWorkersThatRespond() throws IOException {
-        fixture.workerMetrics = """
-            # TYPE quorate_redis_connections gauge
-            quorate_redis_connections 3.0
-            quorate_redis_messages_total 9.0
-            quorate_redis_port 7002.0
-            quorate_redis_scripts_cached 2.0
-            """;
-        lose(0, WorkerView.Status.SUSPECTED);
-        assertThat(send(port, "GET", "/ui/api/redis").text())
-                .isEqualTo("{\"workers\":{\"w1\":{},\"w2\":{\"connections\":3,\"port\":7002,\"cachedScripts\":2}}}");
-
-        lose(0, WorkerView.Status.DOWN);
-        lose(1, WorkerView.Status.DOWN);
-        assertThat(send(port, "GET", "/ui/api/redis").text()).isEqualTo("{\"workers\":{}}");
     }
 
     @Test

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the web UI's listing of all keys in the cluster. */
 class UiListingHttpTest {
@@ -80,7 +82,17 @@ class UiListingHttpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"?limit=x", "?limit=0", "?cursor=x", "?values=some", "?count=true&limit=1", "?worker=w1"})
+    @ValueSource(
+            strings = {
+                "?limit=x",
+                "?limit=0",
+                "?cursor=x",
+                "?values=some",
+                "?count=true&limit=1",
+                "?worker=w1",
+                "?delimiters=%C3%A4",
+                "?count&delimiters=:"
+            })
     void invalidQueriesAreRejected(String query) throws IOException {
         assertThat(send(port, "GET", "/ui/api/kv" + query).status()).isEqualTo(400);
     }
@@ -93,10 +105,25 @@ class UiListingHttpTest {
     }
 
     @Test
-    void theListingIsReadOnly() throws IOException {
-        assertThat(send(port, "DELETE", "/ui/api/kv?confirm=yes").header("Allow"))
-                .contains("GET, HEAD");
+    void keysWithADelimiterAreGrouped() throws IOException {
+        Stream.of("k:1", "k:2", "k/x:3")
+                .forEach(key -> worker.store(Bytes.utf8(key), Value.json("v"), new Revision(3, 9)));
+        JsonNode page = send(port, "GET", "/ui/api/kv?prefix=k&delimiters=:/").json();
+
+        assertThat(page.path("prefixes").toString()).isEqualTo("[{\"prefix\":\"k/\"},{\"prefix\":\"k:\"}]");
+        assertThat(page.path("items")).hasSize(5);
+    }
+
+    @Test
+    void deletingAPrefixNeedsAConfirmationAndAHeaderThatAFormCannotSend() throws IOException {
+        String json = "Content-Type: application/json";
+        assertThat(send(port, "DELETE", "/ui/api/kv?confirm=yes").status()).isEqualTo(400);
+        assertThat(send(port, "DELETE", "/ui/api/kv?prefix=k", json).status()).isEqualTo(400);
         assertThat(worker.records).hasSize(6);
+
+        assertThat(send(port, "DELETE", "/ui/api/kv?prefix=k&confirm=yes", json).text())
+                .contains("\"deleted\":5");
+        assertThat(worker.records).containsOnlyKeys(Bytes.utf8("other"));
     }
 
     @Test

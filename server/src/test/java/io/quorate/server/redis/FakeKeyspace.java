@@ -21,11 +21,13 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
@@ -386,5 +388,15 @@ final class FakeKeyspace implements WorkerService {
     @Override
     public WorkerStatus status() {
         return new WorkerStatus("w1", Optional.empty(), 4, 16, 8, false, new LinkedHashMap<>(), Software.UNKNOWN);
+    }
+
+    @Override
+    public WorkerSample sample() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Activity activity() {
+        throw new UnsupportedOperationException();
     }
 }

@@ -7,11 +7,11 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
-import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.scan.OmittedValues;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Coverage;
@@ -183,8 +183,12 @@ final class ScanCalls {
                 || CollectionType.of(record.value()).isPresent()) {
             return StoredCollection.summarize(record);
         }
-        Value nothing = new Value(Bytes.EMPTY, "", record.value().form());
-        return new Record(nothing, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+        return new Record(
+                OmittedValues.of(record.value()),
+                record.revision(),
+                record.modifiedMillis(),
+                record.expiresMillis(),
+                "");
     }
 
     void check(long graceNanos) {

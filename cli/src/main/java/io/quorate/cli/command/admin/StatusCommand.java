@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 @Command(name = "status", description = "Shows the health of the cluster.")
 public final class StatusCommand extends AdminCommand {
     private static final long REFRESH_MILLIS = 1_000;
-    private static final String CLEAR = "\u001b[H\u001b[2J";
 
     @Option(names = "--watch", description = "Refreshes the output whenever it changes, until Ctrl-C.")
     private boolean watch;
@@ -63,7 +62,7 @@ public final class StatusCommand extends AdminCommand {
                 json = failed.json();
             }
             if (!text.equals(last)) {
-                out.print((Terminal.isStdout() ? CLEAR : "") + text + System.lineSeparator(), json);
+                out.print((Terminal.isStdout() ? Terminal.CLEAR : "") + text + System.lineSeparator(), json);
                 last = text;
             }
             Pause.millis(REFRESH_MILLIS);

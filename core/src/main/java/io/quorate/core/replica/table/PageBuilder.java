@@ -5,10 +5,10 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
-import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.scan.OmittedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,8 +80,12 @@ final class PageBuilder {
     }
 
     private static Record withoutValue(Record record) {
-        Value emptyValue = new Value(Bytes.EMPTY, "", record.value().form());
-        return new Record(emptyValue, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+        return new Record(
+                OmittedValues.of(record.value()),
+                record.revision(),
+                record.modifiedMillis(),
+                record.expiresMillis(),
+                "");
     }
 
     ScannedPage build(Optional<Bytes> next) {

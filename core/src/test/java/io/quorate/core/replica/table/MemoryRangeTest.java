@@ -19,6 +19,7 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.Entries;
+import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.wire.ByteWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -135,7 +136,8 @@ final class MemoryRangeTest {
 
         ScannedPage names = page("", Bytes.EMPTY, 1, ScanDetail.KEYS);
         assertThat(names.records()).map(KeyedRecord::key).containsExactly(key("a"));
-        assertThat(names.records().getFirst().record().value().bytes()).isEqualTo(Bytes.EMPTY);
+        assertThat(OmittedValues.size(names.records().getFirst().record().value()))
+                .contains(1);
         assertThat(names.next()).contains(key("b"));
     }
 

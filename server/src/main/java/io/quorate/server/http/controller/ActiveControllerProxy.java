@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /** Forwards requests from a standby to the active controller. A request is forwarded at most once. */
 final class ActiveControllerProxy {
     private static final List<String> REQUEST_HEADERS =
-            List.of("Content-Type", "Accept", "If-None-Match", "Last-Event-ID");
+            List.of("Content-Type", "Accept", "If-Match", "If-None-Match", "Last-Event-ID");
     private static final int MAX_CONTROLLER_BODY_BYTES = 1 << 20;
     /** The active controller may in turn call a worker, which gets the full timeout. */
     private static final int HOPS = 2;
@@ -133,8 +133,10 @@ final class ActiveControllerProxy {
         headers.put(NodeHttpClient.FORWARDED, "1");
         String target = exchange.withQuery(exchange.path());
         String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
-        return new NodeHttpClient.Request(
-                method, active, target, headers, body, settings.requestTimeoutMillis() * HOPS);
+        long timeoutMillis = exchange.path().equals(UiKvHandler.LISTING)
+                ? UiKvHandler.LISTING_TIMEOUT_MILLIS
+                : settings.requestTimeoutMillis() * HOPS;
+        return new NodeHttpClient.Request(method, active, target, headers, body, timeoutMillis);
     }
 
     private static String unreachable(String active, String detail) {

@@ -9,6 +9,7 @@ import io.quorate.server.http.controller.AdminApi.StartBackup;
 import io.quorate.server.http.controller.AdminApi.StartRestore;
 import io.quorate.server.http.exchange.Exchange;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +37,17 @@ final class BackupHandler {
 
     void status(Exchange exchange) {
         service.flush(() -> respondWithStatus(exchange).accept(Optional.empty()));
+    }
+
+    /** The body of {@code /ui/api/backup}. */
+    record Overview(AdminApi.BackupStatus status, Optional<BackupService.Timeline> timeline) {}
+
+    /** Unlike {@link #status}, this does not make an idle cluster write its restore points, so it may be polled. */
+    void overview(Exchange exchange) {
+        boolean withTimeline = exchange.query(List.of("timeline")).flag("timeline");
+        respond(
+                exchange,
+                new Overview(response(service.status()), withTimeline ? service.timeline() : Optional.empty()));
     }
 
     void start(Exchange exchange) {

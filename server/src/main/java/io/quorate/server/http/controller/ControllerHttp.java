@@ -25,6 +25,7 @@ import io.quorate.server.http.exchange.MapHandler;
 import io.quorate.server.http.exchange.OpenApi;
 import io.quorate.server.http.exchange.Probes;
 import io.quorate.server.http.exchange.RequestMeter;
+import io.quorate.server.http.monitor.ClusterMonitor;
 import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.http.outgoing.NodeHttpClient;
 import io.vertx.core.Context;
@@ -58,7 +59,8 @@ public final class ControllerHttp {
     private final ClusterDocument document;
     private final UiKvHandler uiKv;
     private final UiKeysHandler uiKeys;
-    private final UiRedisHandler uiRedis;
+    private final ClusterMonitor monitor;
+    private final Context context;
     private final Probes probes;
     private final NodeHttpClient upstream;
     private final StreamProxy streams;
@@ -98,7 +100,8 @@ public final class ControllerHttp {
         this.document = new ClusterDocument(service);
         this.uiKv = new UiKvHandler(service, upstream, streams, settings);
         this.uiKeys = new UiKeysHandler(service, upstream, settings);
-        this.uiRedis = new UiRedisHandler(service, upstream, settings);
+        this.monitor = new ClusterMonitor(vertx, service, upstream, settings.certificates());
+        this.context = context;
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
         Dispatcher table = new Dispatcher(routes());
         this.listener = new HttpListener(vertx, context, settings, table::permission, table::dispatch, meter);
@@ -124,6 +127,7 @@ public final class ControllerHttp {
                                 done -> new Forgotten(done.workers())))),
                 post("/admin/controllers", ADMIN, active(group::update)),
                 get("/admin/controllers", MONITOR, active(group::list)),
+                get("/admin/activity", MONITOR, active(monitor::activity)),
                 get("/admin/plan", MONITOR, active(admin::plan)),
                 post("/admin/salvage", ADMIN, active(admin::salvage)),
                 get("/admin/salvage", MONITOR, active(admin::salvagePlan)),
@@ -149,9 +153,11 @@ public final class ControllerHttp {
                 get("/ui/api/whoami", AUTHENTICATED, access::whoAmI),
                 get("/ui/api/cluster", MONITOR, active(document::handle)),
                 get("/ui/api/events", MONITOR, active(cluster::events)),
-                get("/ui/api/redis", MONITOR, active(uiRedis::handle)),
+                get("/ui/api/overview", MONITOR, active(monitor::overview)),
+                get("/ui/api/backup", MONITOR, active(backup::overview)),
                 get("/ui/api/keys", AUTHENTICATED, active(uiKeys::handle)),
                 get("/ui/api/kv", AUTHENTICATED, active(uiKv::list)),
+                delete("/ui/api/kv", AUTHENTICATED, active(uiKv::deleteAll)),
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
                 put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
                 delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
@@ -179,11 +185,12 @@ public final class ControllerHttp {
 
     /** Binds the port and returns it, or fails with a message for the operator. */
     public Future<Integer> start() {
-        return listener.start();
+        return listener.start().onSuccess(_ -> context.runOnContext(_ -> monitor.start()));
     }
 
     /** Aborts watches, stops accepting requests, waits up to {@code grace} for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
+        context.runOnContext(_ -> monitor.stop());
         return streams.close().eventually(() -> listener.close(grace)).eventually(upstream::close);
     }
 }

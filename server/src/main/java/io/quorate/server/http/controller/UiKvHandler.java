@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -32,9 +33,16 @@ import java.util.stream.Collectors;
  * to the selected worker, or to any worker that is up. Requests go only to registered workers.
  */
 final class UiKvHandler {
+    /** Counting or deleting the keys with a prefix takes far longer than a request on one key. */
+    static final String LISTING = "/ui/api/kv";
+
+    static final long LISTING_TIMEOUT_MILLIS = 120_000;
+
     private static final String KV_PREFIX = "/ui/api/kv/";
 
-    private static final List<String> FORWARDED_PARAMETERS = List.of("consistency", WriteParameters.EXPLAIN);
+    private static final List<String> FORWARDED_PARAMETERS =
+            List.of("consistency", "raw", "ttl", WriteParameters.EXPLAIN);
+    private static final List<String> CONDITION_HEADERS = List.of("If-Match", "If-None-Match");
     private static final List<String> WATCH_HEADERS = List.of("Accept", "Last-Event-ID");
 
     private final ControllerService service;
@@ -57,6 +65,12 @@ final class UiKvHandler {
         send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, up);
     }
 
+    void deleteAll(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        RequestKeys.prefix(exchange.query(KvPrefixHandler.DELETE_PARAMETERS));
+        send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, candidates(service, Optional.empty()));
+    }
+
     void get(Exchange exchange) {
         forward(exchange, List.of("worker", "consistency"), Bytes.EMPTY);
     }
@@ -73,12 +87,16 @@ final class UiKvHandler {
         forward(exchange, List.of("worker"), Bytes.EMPTY);
     }
 
+    /** With {@code raw}, the body is the value. */
     void put(Exchange exchange) {
-        Routes.jsonOnly(exchange);
+        List<String> parameters = List.of("worker", "raw", "ttl", WriteParameters.EXPLAIN);
+        if (!exchange.query(parameters).flag("raw")) {
+            Routes.jsonOnly(exchange);
+        }
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
                 () -> Representations.tooLarge(settings.maxValueBytes()),
-                body -> forward(exchange, List.of("worker", WriteParameters.EXPLAIN), body));
+                body -> forward(exchange, parameters, body));
     }
 
     /** Chooses workers round-robin, so that a client that reconnects after a failure does not get the same one again. */
@@ -104,8 +122,11 @@ final class UiKvHandler {
     }
 
     private void send(Exchange exchange, String target, Bytes body, List<WorkerView> workers) {
-        Map<String, String> headers =
-                Map.of(exchange.method().equals("PUT") ? "Content-Type" : "Accept", MediaTypes.JSON);
+        Map<String, String> headers = new TreeMap<>(Map.of("Accept", MediaTypes.JSON));
+        if (exchange.method().equals("PUT") || exchange.method().equals("DELETE")) {
+            headers.putAll(exchange.headers(CONDITION_HEADERS));
+            headers.putAll(exchange.headers(List.of("Content-Type")));
+        }
         WorkerProxy.forward(
                 exchange,
                 workers,
@@ -139,7 +160,9 @@ final class UiKvHandler {
         headers.putAll(extraHeaders);
         String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
         // Longer than a worker's own timeout, so that the worker's timeout response still arrives.
-        long timeoutMillis = settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
+        long timeoutMillis = exchange.path().equals(LISTING)
+                ? LISTING_TIMEOUT_MILLIS
+                : settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
         return new NodeHttpClient.Request(method, worker.address().http(), target, headers, body, timeoutMillis);
     }
 }

@@ -8,7 +8,9 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.CountScan;
+import io.quorate.core.scan.Delimiters;
 import io.quorate.core.scan.MergedScan;
+import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
@@ -18,8 +20,10 @@ import io.quorate.server.http.exchange.Query;
 import io.quorate.server.http.exchange.RequestKeys;
 import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
 /** {@code /kv}: lists, counts or deletes keys by prefix across the whole cluster. */
@@ -27,8 +31,9 @@ public final class KvPrefixHandler {
     /** The maximum number of concurrent cluster-wide scans. */
     private static final int MAX_SCANS = 4;
 
-    public static final List<String> LIST_PARAMETERS = List.of("prefix", "limit", "cursor", "values", "count");
-    private static final List<String> DELETE_PARAMETERS = List.of("prefix", "limit", "cursor", "confirm");
+    public static final List<String> LIST_PARAMETERS =
+            List.of("prefix", "limit", "cursor", "values", "count", "delimiters");
+    public static final List<String> DELETE_PARAMETERS = List.of("prefix", "limit", "cursor", "confirm");
     private static final String LINEARIZABLE = "linearizable";
     private static final int DEFAULT_LIMIT = 1_000;
 
@@ -57,13 +62,14 @@ public final class KvPrefixHandler {
             count(exchange, query);
         } else {
             MergedScan scan = scan(query, withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
-            run(exchange, scan, () -> respond(exchange, withValues, scan));
+            run(exchange, scan, () -> respond(exchange, query, withValues, scan));
         }
     }
 
     private void count(Exchange exchange, Query query) {
-        if (query.text("limit").isPresent() || query.text("cursor").isPresent()) {
-            throw ProblemException.badRequest("count=true cannot be combined with limit or cursor.");
+        if (Stream.of("limit", "cursor", "delimiters")
+                .anyMatch(name -> query.text(name).isPresent())) {
+            throw ProblemException.badRequest("count=true cannot be combined with limit, cursor or delimiters.");
         }
         Bytes prefix = RequestKeys.prefix(query);
         CountScan scan = new CountScan(admitScan(), prefix);
@@ -78,16 +84,35 @@ public final class KvPrefixHandler {
         Bytes prefix = RequestKeys.prefix(query);
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(query);
-        return new MergedScan(admitScan(), prefix, from, limit, detail);
+        Delimiters delimiters = delimiters(query);
+        return new MergedScan(admitScan(), prefix, from, limit, detail, delimiters);
     }
 
-    private static void respond(Exchange exchange, boolean withValues, MergedScan scan) {
+    private static Delimiters delimiters(Query query) {
+        String characters = query.text("delimiters").orElse("");
+        if (!characters.matches("[ -~]{0,8}")) {
+            throw ProblemException.badRequest("delimiters must be at most 8 printable ASCII characters, such as ':/'.");
+        }
+        return new Delimiters(characters);
+    }
+
+    private static void respond(Exchange exchange, Query query, boolean withValues, MergedScan scan) {
         if (scan.records().isEmpty()) {
             throwIfFailed(scan.failure());
         }
+        Delimiters delimiters = delimiters(query);
+        Bytes prefix = RequestKeys.prefix(query);
+        List<KeyedRecord> items = new ArrayList<>();
+        List<Bytes> groups = new ArrayList<>();
+        scan.records()
+                .forEach(each ->
+                        delimiters.group(prefix, each.key()).ifPresentOrElse(groups::add, () -> items.add(each)));
         exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE).json(200, json -> {
-            ResponseJson.objects(json, "items", scan.records(), each -> write(json, each, withValues));
-            json.writeNumberProperty("count", scan.records().size());
+            ResponseJson.objects(json, "items", items, each -> write(json, each, withValues));
+            if (!delimiters.equals(Delimiters.NONE)) {
+                ResponseJson.objects(json, "prefixes", groups, group -> ResponseJson.bytes(json, "prefix", group));
+            }
+            json.writeNumberProperty("count", items.size());
             scan.next().ifPresent(next -> json.writeStringProperty("cursor", Cursors.ofNext(next)));
         });
     }
@@ -99,6 +124,7 @@ public final class KvPrefixHandler {
             ResponseJson.bytes(json, "key", each.key());
             Representations.writeVersion(json, each.record());
             Representations.writeSummary(json, each.record().value());
+            OmittedValues.size(each.record().value()).ifPresent(size -> json.writeNumberProperty("size", size));
         }
     }
 

@@ -26,6 +26,8 @@ import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.KvPrefixHandler;
 import io.quorate.server.http.kv.ReplicateHandler;
 import io.quorate.server.http.kv.SessionHandler;
+import io.quorate.server.http.monitor.Activity;
+import io.quorate.server.http.monitor.MonitorJson;
 import io.quorate.server.http.watch.WatchHandler;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.http.watch.WatchScheduler;
@@ -44,7 +46,7 @@ import tools.jackson.core.JsonGenerator;
 public final class WorkerHttp {
     private static final String PATHS =
             "/kv, /kv/{key}, /collections/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position,"
-                    + " /pull, /map, /health, /livez, /readyz, /rolloutz, /metrics, /openapi.json";
+                    + " /pull, /stats, /activity, /map, /health, /livez, /readyz, /rolloutz, /metrics, /openapi.json";
 
     private final WorkerService service;
     private final AccessService access;
@@ -115,9 +117,9 @@ public final class WorkerHttp {
         }
         return switch (path) {
             case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Permission.NONE;
-            case "/scan-position" -> Permission.NODE;
+            case "/scan-position", "/stats" -> Permission.NODE;
             case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Permission.AUTHENTICATED;
-            case "/metrics" -> Permission.MONITOR;
+            case "/metrics", "/activity" -> Permission.MONITOR;
             default -> Permission.ADMIN;
         };
     }
@@ -144,6 +146,9 @@ public final class WorkerHttp {
             case "/keys" -> Routes.get(exchange, this::keys);
             case "/scan-position" -> Routes.get(exchange, this::scanPosition);
             case "/pull" -> Routes.post(exchange, path, this::pull);
+            case "/stats" -> Routes.get(exchange, get -> MonitorJson.respond(get, service.sample()));
+            case "/activity" ->
+                Routes.get(exchange, get -> MonitorJson.respond(get, Activity.of(service, get.permissions())));
             case "/map" -> Routes.get(exchange, map::handle);
             case "/health" -> Routes.get(exchange, this::health);
             case "/livez" -> Routes.get(exchange, probes::live);

@@ -14,6 +14,7 @@ import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.BackupService;
+import io.quorate.core.port.BackupService.Timeline;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
@@ -213,6 +214,11 @@ final class BackupCoordinator implements BackupService {
     @Override
     public void flush(Runnable callback) {
         backup.ifPresentOrElse(running -> running.flush(callback), callback);
+    }
+
+    @Override
+    public Optional<Timeline> timeline() {
+        return backup.flatMap(running -> running.timeline.latest());
     }
 
     @Override

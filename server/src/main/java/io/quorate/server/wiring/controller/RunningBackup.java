@@ -30,6 +30,7 @@ final class RunningBackup {
 
     final BackupPlan plan;
     final BackupScheduler scheduler;
+    final TimelineCache timeline;
     private final ControllerLoop loop;
     private final BackupSecrets secrets;
 
@@ -50,6 +51,7 @@ final class RunningBackup {
         this.plan = plan;
         this.loop = loop;
         this.secrets = secrets;
+        this.timeline = new TimelineCache(loop, () -> Archive.at(plan.target(), secrets));
         this.scheduler = new BackupScheduler(plan, token, loop.core().map().partitions());
         write();
     }

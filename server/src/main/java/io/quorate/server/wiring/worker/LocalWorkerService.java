@@ -12,8 +12,10 @@ import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
+import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.PartitionReport;
@@ -44,6 +46,7 @@ final class LocalWorkerService implements WorkerService {
     private final WorkerHealth health;
     private final SecureLinks secure;
     private final AccessService access;
+    private final WorkerActivity activity;
     private final Caller caller;
 
     LocalWorkerService(
@@ -53,6 +56,7 @@ final class LocalWorkerService implements WorkerService {
             WorkerHealth health,
             SecureLinks secure,
             AccessService access,
+            WorkerActivity activity,
             Caller caller) {
         this.loop = loop;
         this.store = store;
@@ -60,6 +64,7 @@ final class LocalWorkerService implements WorkerService {
         this.health = health;
         this.secure = secure;
         this.access = access;
+        this.activity = activity;
         this.caller = caller;
     }
 
@@ -67,11 +72,12 @@ final class LocalWorkerService implements WorkerService {
     public WorkerService as(Caller other) {
         return other.equals(caller)
                 ? this
-                : new LocalWorkerService(loop, store, identity, health, secure, access, other);
+                : new LocalWorkerService(loop, store, identity, health, secure, access, activity, other);
     }
 
     private void request(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
         if (request.isAllowedBy(access.of(caller))) {
+            activity.count(request);
             loop.request(
                     caller.user(),
                     request,
@@ -145,6 +151,7 @@ final class LocalWorkerService implements WorkerService {
         if (!run.isAllowedBy(access.of(caller))) {
             return WorkerService.super.block(request, timeoutMillis, callback);
         }
+        activity.count(run);
         return loop.block(
                 caller.user(),
                 request,
@@ -189,6 +196,16 @@ final class LocalWorkerService implements WorkerService {
     public void pull(Consumer<PullReport> callback) {
         long requestId = loop.pull(callback);
         loop.input(core -> core.pull(requestId, loop.now()));
+    }
+
+    @Override
+    public WorkerSample sample() {
+        return activity.sample();
+    }
+
+    @Override
+    public Activity activity() {
+        return activity.recent();
     }
 
     /** Thread-safe. */

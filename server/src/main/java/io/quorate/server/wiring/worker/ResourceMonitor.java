@@ -50,11 +50,15 @@ final class ResourceMonitor {
         this.health = health;
     }
 
-    void start(Consumer<ClusterMap> mapChanged) {
+    /** @param afterCheck runs after each periodic check */
+    void start(Consumer<ClusterMap> mapChanged, Runnable afterCheck) {
         timer = vertx.setTimer(1, _ -> {
             check();
             long delayMillis = AlignedTicks.untilNextMillis(loop.now().monotonicNanos(), CHECK_MILLIS);
-            timer = vertx.setPeriodic(delayMillis, CHECK_MILLIS, _ -> check());
+            timer = vertx.setPeriodic(delayMillis, CHECK_MILLIS, _ -> {
+                check();
+                afterCheck.run();
+            });
         });
         loop.onMapChange(mapChanged);
     }
@@ -163,6 +167,8 @@ final class ResourceMonitor {
         return new WorkerStats(
                 totals.replicas(),
                 totals.led(),
+                totals.storedBytes(),
+                totals.ledBytes(),
                 totals.tableBytes(),
                 totals.idempotencyRecords(),
                 logBytes(),

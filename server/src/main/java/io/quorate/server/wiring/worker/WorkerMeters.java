@@ -36,6 +36,11 @@ public final class WorkerMeters {
                 "quorate.store.read.bytes",
                 "Bytes read while scrubbing the store for corruption.",
                 current -> current.store().bytesRead());
+        meters.gauge("quorate.replica.bytes", "Estimated size of this worker's replicas.", WorkerStats::storedBytes);
+        meters.gauge(
+                "quorate.data.bytes",
+                "Estimated size of the partitions that this worker leads. The sum is the size of the data.",
+                WorkerStats::ledBytes);
         meters.gauge("quorate.table.bytes", "Size of the memtables and read caches.", WorkerStats::tableBytes);
         meters.gauge(
                 "quorate.remembered",

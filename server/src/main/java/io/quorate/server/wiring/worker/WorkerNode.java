@@ -72,6 +72,7 @@ public final class WorkerNode {
     private final Authenticator authenticator;
     private final LinkEvents events;
     private final SecureLinks secure;
+    private final WorkerActivity activity;
     private @Nullable PeerLinks links;
     private @Nullable HeartbeatSender heartbeats;
     private volatile @Nullable ClientServers servers;
@@ -103,6 +104,12 @@ public final class WorkerNode {
         this.events = new LinkEvents(loop, authenticator);
         relay.attach(loop);
         this.secure = secureLinks();
+        this.activity = new WorkerActivity(
+                loop,
+                this::stats,
+                secure::imminentExpiry,
+                options.dataDir(),
+                disk.identity().incarnation());
         if (secure.isRequired()) {
             authenticator.denyUntilRulesArrive();
         }
@@ -182,14 +189,14 @@ public final class WorkerNode {
     }
 
     private Future<ClientServers.Bound> startServers(WorkerInstrumentation instrumentation, PeerLinks opened) {
-        LocalWorkerService service =
-                new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
+        LocalWorkerService service = new LocalWorkerService(
+                loop, store, disk::identity, health, secure, authenticator, activity, Caller.ANONYMOUS);
         SharedState shared = new RedisPeers(context, loop, opened)
                 .createState(id(), scripts, ClientServers.receiveBufferBytes(options));
         events.attach(shared.peers());
         loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
-        ClientServers created =
-                new ClientServers(vertx, context, service, options, secure, instrumentation, authenticator, shared);
+        ClientServers created = new ClientServers(
+                vertx, context, service, options, secure, activity.observing(instrumentation), authenticator, shared);
         servers = created;
         return created.start();
     }
@@ -224,7 +231,7 @@ public final class WorkerNode {
                 new MessageBatcher(opened, requestId -> loop.post(core -> core.forwardDropped(requestId, loop.now())));
         backups = new WorkerBackups(loop, disk, store, options, opened);
         loop.start(batcher, store, backups, sender::sendNow);
-        monitor.start(this::mapChanged);
+        monitor.start(this::mapChanged, activity::tick);
         sender.start();
         redisAddress = ports.redis().map(port -> host + ":" + port);
         LOG.info("Worker {} is listening on {} (Redis: {})", id(), httpAddress, redisAddress.orElse("disabled"));

@@ -9,6 +9,8 @@ import io.quorate.server.redis.pubsub.PubSubMetrics;
  *
  * @param partitionsHeld replicas on this worker
  * @param partitionsLed replicas that are leaders
+ * @param storedBytes the estimated size of its replicas
+ * @param ledBytes the same for its leaders
  * @param tableBytes the size of memtables and read caches
  * @param idempotencyRecords idempotency keys and sessions in all replicas
  * @param logBytes the size of the shared log's segments
@@ -22,6 +24,8 @@ import io.quorate.server.redis.pubsub.PubSubMetrics;
 public record WorkerStats(
         int partitionsHeld,
         int partitionsLed,
+        long storedBytes,
+        long ledBytes,
         long tableBytes,
         long idempotencyRecords,
         long logBytes,
@@ -50,6 +54,8 @@ public record WorkerStats(
             0,
             0,
             0,
+            0,
+            0,
             -1,
             false,
             0,
@@ -66,6 +72,8 @@ public record WorkerStats(
         return new WorkerStats(
                 partitionsHeld,
                 partitionsLed,
+                storedBytes,
+                ledBytes,
                 tableBytes,
                 idempotencyRecords,
                 logBytes,

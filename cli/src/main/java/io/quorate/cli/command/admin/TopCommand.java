@@ -1,0 +1,115 @@
+package io.quorate.cli.command.admin;
+
+import io.quorate.cli.Pause;
+import io.quorate.cli.Printable;
+import io.quorate.cli.client.AdminClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.Table;
+import io.quorate.cli.command.Terminal;
+import io.quorate.server.http.monitor.Activity;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate top}. */
+@Command(name = "top", description = "Shows the hottest keys and partitions, and the slowest recent requests.")
+public final class TopCommand extends AdminCommand {
+    private static final long REFRESH_MILLIS = 2_000;
+    private static final int ROWS = 10;
+    private static final int MAX_KEY_CHARS = 60;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
+
+    @Option(
+            names = "--once",
+            description = "Prints once and exits. This is the default unless the output is a terminal.")
+    private boolean once;
+
+    @Override
+    protected void run(AdminClient admin, Output out) throws RequestFailedException {
+        Activity activity = admin.get("/admin/activity", Activity.class);
+        if (once || out.isJson() || !Terminal.isStdout()) {
+            out.print(text(activity), activity);
+            return;
+        }
+        out.line(Terminal.CLEAR + text(activity));
+        while (Pause.millis(REFRESH_MILLIS) && !out.isClosed()) {
+            try {
+                out.line(Terminal.CLEAR + text(admin.get("/admin/activity", Activity.class)));
+            } catch (RequestFailedException failed) {
+                out.line(Terminal.CLEAR + failed.getMessage());
+            }
+        }
+    }
+
+    static String text(Activity activity) {
+        List<String> sections = new ArrayList<>();
+        if (!activity.unreported().isEmpty()) {
+            sections.add("incomplete: no report from " + String.join(", ", activity.unreported()));
+        }
+        sections.add(activity.partitions().isEmpty() ? "no requests in the last 10 s" : hottest(activity));
+        sections.add(activity.slowest().isEmpty() ? "no slow requests in the last minute" : slowest(activity));
+        return String.join(System.lineSeparator().repeat(2), sections);
+    }
+
+    private static String hottest(Activity activity) {
+        Table table = new Table("PARTITION", "REQUESTS/S", "", "KEY", "REQUESTS/S", "PARTITION");
+        for (int row = 0;
+                row
+                        < Math.min(
+                                ROWS,
+                                Math.max(
+                                        activity.keys().size(),
+                                        activity.partitions().size()));
+                row++) {
+            Optional<Activity.HotPartition> partition =
+                    activity.partitions().stream().skip(row).findFirst();
+            Optional<Activity.HotKey> key = activity.keys().stream().skip(row).findFirst();
+            table.row(
+                    partition.map(hot -> "" + hot.partition()).orElse(""),
+                    partition.map(hot -> decimal(hot.perSecond())).orElse(""),
+                    "|",
+                    key.map(hot -> name(hot.key(), hot.keyBase64())).orElse(""),
+                    key.map(hot -> decimal(hot.perSecond())).orElse(""),
+                    key.map(hot -> "" + hot.partition()).orElse(""));
+        }
+        return table.toString();
+    }
+
+    private static String slowest(Activity activity) {
+        Table table = new Table("UTC", "MS", "WAITING", "RETRIED", "AT LEADER", "PATH", "PARTITION", "REQUEST");
+        activity.slowest().stream()
+                .limit(ROWS)
+                .forEach(slow -> table.row(
+                        TIME.format(Instant.ofEpochMilli(slow.timeMillis())),
+                        decimal(slow.micros() / 1e3),
+                        decimal(slow.waitingMicros() / 1e3),
+                        decimal(slow.retriedMicros() / 1e3),
+                        decimal(slow.leaderMicros() / 1e3),
+                        slow.gateway() + " > " + (slow.leader().isEmpty() ? "no leader" : slow.leader()),
+                        slow.partition(),
+                        slow.operation() + " " + name(slow.key(), slow.keyBase64())
+                                + (slow.commands() > 1 ? " (and " + (slow.commands() - 1) + " more)" : "")));
+        return table.toString();
+    }
+
+    private static String decimal(double number) {
+        return String.format(Locale.ROOT, "%.1f", number);
+    }
+
+    private static String name(Optional<String> key, Optional<String> base64) {
+        String name =
+                Printable.of(key.or(() -> base64.map(text -> "base64:" + text)).orElse(""));
+        return name.codePointCount(0, name.length()) <= MAX_KEY_CHARS
+                ? name
+                : name.substring(0, name.offsetByCodePoints(0, MAX_KEY_CHARS - 1)) + "…";
+    }
+}

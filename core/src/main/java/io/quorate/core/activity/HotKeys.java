@@ -1,0 +1,86 @@
+package io.quorate.core.activity;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Estimates the request rates of the busiest keys over the last 10 to 20 seconds.
+ *
+ * <p>Every command is counted at first. The mean distance between samples then doubles with each {@value
+ * #SAMPLES_PER_STRIDE} samples of a window, so the cost hardly grows with the load. Not thread-safe.
+ */
+public final class HotKeys {
+    static final int SAMPLES_PER_STRIDE = 256;
+    static final long WINDOW_NANOS = 10_000 * Now.NANOS_PER_MILLI;
+    private static final int MAX_KEYS_PER_COMMAND = 16;
+    private static final int MAX_REPORTED = 64;
+
+    /** Commands per second, highest first. */
+    public record Rates(Map<Bytes, Double> keys, Map<Integer, Double> partitions) {}
+
+    private record Window(long startNanos, FrequentItems<Bytes> keys, FrequentItems<Integer> partitions) {
+        Window(long startNanos) {
+            this(startNanos, new FrequentItems<>(), new FrequentItems<>());
+        }
+    }
+
+    private final RandomGenerator random;
+    private Window previous;
+    private Window current;
+    private int samples;
+    private int stride = 1;
+
+    /** The number of commands to skip before the next sample. */
+    private int skipped;
+
+    public HotKeys(RandomGenerator random, long nowNanos) {
+        this.random = random;
+        this.previous = new Window(nowNanos);
+        this.current = new Window(nowNanos);
+    }
+
+    /** Starts a new window if it is time. Call about once a second. */
+    public void tick(long nowNanos) {
+        if (nowNanos - current.startNanos() >= WINDOW_NANOS) {
+            previous = current;
+            current = new Window(nowNanos);
+            samples = 0;
+            stride = 1;
+            skipped = 0;
+        }
+    }
+
+    /** @param partitions the number of partitions; 0 if it is not known yet */
+    public void count(ClientRequest request, int partitions) {
+        int commands = partitions == 0 ? 0 : RequestCommands.count(request);
+        while (skipped < commands) {
+            sample(RequestCommands.keys(request, skipped), request.partition(new Partitioning(partitions)));
+            if (++samples % SAMPLES_PER_STRIDE == 0) {
+                stride *= 2;
+            }
+            // A fixed distance could fall into step with a periodic load.
+            skipped += 1 + random.nextInt(2 * stride - 1);
+        }
+        skipped -= commands;
+    }
+
+    private void sample(List<Bytes> keys, int partition) {
+        keys.stream()
+                .distinct()
+                .limit(MAX_KEYS_PER_COMMAND)
+                .forEach(key -> current.keys().add(key, stride));
+        current.partitions().add(partition, stride);
+    }
+
+    public Rates rates(long nowNanos) {
+        double seconds = Math.max(1, (nowNanos - previous.startNanos()) / 1e9);
+        return new Rates(
+                FrequentItems.rates(previous.keys(), current.keys(), seconds, MAX_REPORTED),
+                FrequentItems.rates(previous.partitions(), current.partitions(), seconds, MAX_REPORTED));
+    }
+}

@@ -1,0 +1,45 @@
+package io.quorate.core.activity;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ReadRequest;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.command.LeaderCommands;
+import java.util.List;
+
+/** The commands on keys in a client request. Scans, watches and feeds have none. A Redis transaction counts as one. */
+final class RequestCommands {
+    private RequestCommands() {}
+
+    static int count(ClientRequest request) {
+        return switch (request) {
+            case ClientRequest.Read _ -> 1;
+            case ClientRequest.Write(WriteRequest write) -> write.commands().size();
+            case ClientRequest.Run(RunRequest run) -> run.units().size();
+            case ClientRequest.Scan _, ClientRequest.Watch _, ClientRequest.Feed _ -> 0;
+        };
+    }
+
+    /** Returns the stored keys of one command. */
+    static List<Bytes> keys(ClientRequest request, int index) {
+        return switch (request) {
+            case ClientRequest.Read(ReadRequest read) -> List.of(read.key());
+            case ClientRequest.Write(WriteRequest write) ->
+                List.of(write.commands().get(index).key());
+            case ClientRequest.Run(RunRequest run) ->
+                LeaderCommands.storedKeys(run.units().get(index), run.database());
+            case ClientRequest.Scan _, ClientRequest.Watch _, ClientRequest.Feed _ -> List.of();
+        };
+    }
+
+    /** Returns the name of the first Redis command, or else {@code read} or {@code write}. */
+    static String name(ClientRequest request) {
+        if (request instanceof ClientRequest.Run(RunRequest run)) {
+            return run.units().getFirst().isTransaction()
+                    ? "EXEC"
+                    : run.command().keyword(0);
+        }
+        return request instanceof ClientRequest.Read ? "read" : "write";
+    }
+}

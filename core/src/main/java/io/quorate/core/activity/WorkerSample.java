@@ -1,0 +1,32 @@
+package io.quorate.core.activity;
+
+import java.util.Optional;
+
+/**
+ * What a worker reports to each controller every few seconds. The component names are JSON members.
+ *
+ * @param incarnation changes when the worker restarts, and with it the traffic starts from zero
+ * @param storedBytes the estimated size of its replicas
+ * @param ledBytes the estimated size of the replicas that it leads
+ * @param logBytes the size of its write-ahead log
+ * @param freeBytes the free space of its file system, or -1 if unknown
+ * @param totalBytes the size of its file system, or 0 if unknown
+ * @param certificateEndMillis when its TLS certificate expires, if that is soon
+ */
+public record WorkerSample(
+        long incarnation,
+        Traffic.Totals traffic,
+        long storedBytes,
+        long ledBytes,
+        long logBytes,
+        long freeBytes,
+        long totalBytes,
+        Optional<Long> certificateEndMillis,
+        Redis redis) {
+    /**
+     * The statistics of the worker's Redis server.
+     *
+     * @param port 0 if the worker does not listen for Redis clients
+     */
+    public record Redis(int port, int connections, int blockedClients, long subscriptions, int cachedScripts) {}
+}

@@ -1,0 +1,102 @@
+/** The Activity view: the hottest keys and partitions, and the slowest recent requests. */
+
+import { html } from "./vendor/htm-preact-standalone.js";
+import { nameOf } from "./api.js";
+import { clockTime, latency, rounded } from "./format.js";
+import { Card, Table, Text } from "./parts.js";
+import { getJson, PollStatus, usePoll } from "./poll.js";
+import { hrefOf, keyHref } from "./route.js";
+
+const POLL_MILLIS = 3_000;
+const MAX_HOT_ROWS = 10;
+
+/**
+ * @typedef {{ key?: string, keyBase64?: string, partition: number, perSecond: number }} Hot
+ * @typedef {{ key?: string, keyBase64?: string, partition: number, timeMillis: number, operation: string, commands: number,
+ *   gateway: string, leader: string, waitingMicros: number, retriedMicros: number, leaderMicros: number }} Slow
+ * @typedef {{ keys: Hot[], partitions: Hot[], slowest: Slow[], unreported: string[] }} Activity
+ */
+
+export function ActivityView() {
+  /** @type {import("./poll.js").Polled<Activity>} */
+  const polled = usePoll(() => getJson("/admin/activity"), POLL_MILLIS);
+  const { keys = [], partitions = [], slowest = [], unreported = [] } = polled.value ?? {};
+  const period = html`<p class="hint">Sampled over 10 to 20 s</p>`;
+  return html`<div class="wide state">
+    <${PollStatus} polled=${polled} />
+    ${unreported.length > 0 && html`<p class="notice warn" role="status">
+      <b>Incomplete.</b> There is no report from ${unreported.join(", ")}, so requests that were sent there are missing.
+    </p>`}
+    ${polled.value && html`
+      <div class="halves">
+        <${Card} title="Hottest keys" name="hot" aside=${period}>
+          <${HotTable} label="Key" rows=${keys} nameOf=${(/** @type {Hot} */ hot) => html`<${KeyLink} of=${hot} />`}
+            empty=${partitions.length > 0 ? "None of the keys that you may read stands out." : "No recent requests."} />
+        <//>
+        <${Card} title="Hottest partitions" name="hot" aside=${period}>
+          <${HotTable} label="Partition" rows=${partitions} nameOf=${PartitionLink} empty="No recent requests." />
+        <//>
+      </div>
+      <${Card} title="Slowest requests" name="slow" aside=${html`<p class="hint">Of the last one to two minutes</p>`}>
+        ${slowest.length === 0
+          ? html`<p class="muted">No recent request took a millisecond or more.</p>`
+          : html`<${Table} label="Slowest requests" columns=${["Request", "Took", "Where the time went", "Sent to", "Partition", "Ended"]}>
+            ${slowest.map((slow) => html`<${SlowRow} slow=${slow} longest=${microsOf(slowest[0])} />`)}
+          <//>`}
+      <//>`}
+  </div>`;
+}
+
+/** @param {{ of: { key?: string, keyBase64?: string } }} properties */
+function KeyLink({ of: { key, keyBase64 } }) {
+  const stored = keyBase64 ? { keyBase64 } : key;
+  return stored && html`<a class="mono clamped" href=${keyHref(stored)}><${Text} text=${nameOf(stored)} /></a>`;
+}
+
+/** @param {{ partition: number }} properties */
+function PartitionLink({ partition }) {
+  return html`<a href=${hrefOf("cluster", { partition: String(partition) })} aria-label="Partition ${partition}">${partition}</a>`;
+}
+
+/** @param {{ label: string, rows: Hot[], nameOf: (hot: Hot) => unknown, empty: string }} properties */
+function HotTable({ label, rows, nameOf, empty }) {
+  if (rows.length === 0) {
+    return html`<p class="muted">${empty}</p>`;
+  }
+  return html`<${Table} label="Requests by ${label.toLowerCase()}" columns=${[label, "Requests per second"]}>
+    ${rows.slice(0, MAX_HOT_ROWS).map((hot) => html`<tr>
+      <th scope="row">${nameOf(hot)}</th>
+      <td class="nowrap numbers">
+        <span class="share" aria-hidden="true"><i class="leads" style=${{ width: `${(100 * hot.perSecond) / rows[0].perSecond}%` }}></i></span>
+        ${rounded(hot.perSecond)}
+      </td>
+    </tr>`)}
+  <//>`;
+}
+
+/** @param {Slow} slow */
+const microsOf = (slow) => slow.waitingMicros + slow.retriedMicros + slow.leaderMicros;
+
+/** @param {{ slow: Slow, longest: number }} properties */
+function SlowRow({ slow, longest }) {
+  const phases = [
+    { style: "full", micros: slow.waitingMicros, words: "waiting for a leader" },
+    { style: "holds", micros: slow.retriedMicros, words: "in attempts that were repeated" },
+    { style: "leads", micros: slow.leaderMicros, words: `at the leader ${slow.leader}` },
+  ].filter(({ micros }) => micros >= microsOf(slow) / 100);
+  return html`<tr>
+    <th scope="row">
+      <span class="muted">${slow.operation}${slow.commands > 1 && ` and ${slow.commands - 1} more`}</span> <${KeyLink} of=${slow} />
+    </th>
+    <td class="nowrap numbers"><b>${latency(microsOf(slow))}</b></td>
+    <td class="phases">
+      <span class="share" aria-hidden="true">
+        ${phases.map(({ style, micros }) => html`<i class=${style} style=${{ width: `${(100 * micros) / longest}%` }}></i>`)}
+      </span>
+      ${phases.map(({ micros, words }) => `${latency(micros)} ${words}`).join(", ")}
+    </td>
+    <td>${slow.gateway}</td>
+    <td><${PartitionLink} partition=${slow.partition} /></td>
+    <td class="nowrap numbers muted">${clockTime(slow.timeMillis)}</td>
+  </tr>`;
+}

@@ -1,0 +1,87 @@
+/** The Backups view: the state of the backup, and its restore points. It is read-only. */
+
+import { html } from "./vendor/htm-preact-standalone.js";
+import { backupAdvice } from "./advice.js";
+import { byteSize, clockTime, counted, dateTime } from "./format.js";
+import { Card, Facts, span, Table, Text } from "./parts.js";
+import { getJson, PollStatus, usePoll } from "./poll.js";
+
+const POLL_MILLIS = 2_000;
+const MAX_ROWS = 20;
+
+/**
+ * @typedef {{ target: string, everySeconds: number, started: string, newest?: string, lagMillis: number, copiesDue: number,
+ *   spooledBytes: number }} Backup
+ * @typedef {{ backup?: Backup, restore?: { stage: string, replicasLeft: number }, problems: string[] }} Status
+ * @typedef {{ readMillis: number, spans: { firstMillis: number, lastMillis: number, points: number }[], problems: string[] }} Timeline
+ * @typedef {{ kind: "restorable" | "gap", from: number, to: number, points?: number }} Period
+ */
+
+export function BackupsView() {
+  /** @type {import("./poll.js").Polled<{ status: Status, timeline: Timeline | null }>} */
+  const polled = usePoll(() => getJson("/ui/api/backup?timeline"), POLL_MILLIS);
+  const { status, timeline } = polled.value ?? {};
+  const advice = status ? backupAdvice(status) : [];
+  const backup = status?.backup;
+  return html`<div class="wide state">
+    <${PollStatus} polled=${polled} />
+    ${advice.map(({ tone, what, action }) => html`<p class="notice ${tone}" role="status"><b>${what}</b> ${action}</p>`)}
+    ${status && html`<${Card} title="Backup" name="backup">
+      ${backup ? html`<${BackupFacts} backup=${backup} />` : html`<p class="muted">
+        No backup is running. Replicas do not protect against a mistaken deletion. Start one with <code>quorate backup start DIRECTORY</code>.
+      </p>`}
+    <//>`}
+    ${backup && html`<${RestorePoints} timeline=${timeline} isStalled=${advice[0]?.tone === "bad"} />`}
+  </div>`;
+}
+
+/** @param {{ backup: Backup }} properties */
+function BackupFacts({ backup }) {
+  return html`<${Facts} facts=${[
+    ["Target", html`<code><${Text} text=${backup.target} /></code>`],
+    ["Running since", dateTime(backup.started)],
+    ["Restorable up to", backup.newest ? `${span(backup.lagMillis)} ago` : "nothing yet"],
+    ["Full backups", `every ${span(backup.everySeconds * 1_000)}; ${counted(backup.copiesDue, "partition")} due`],
+    ["Not yet uploaded", byteSize(backup.spooledBytes)],
+  ]} />`;
+}
+
+/**
+ * @param {Timeline} timeline
+ * @param {boolean} isStalled whether the time since the last restore point is a gap
+ * @returns {Period[]} oldest first
+ */
+function periodsOf({ spans, readMillis }, isStalled) {
+  return spans.flatMap(({ firstMillis, lastMillis, points }, at) => {
+    const next = spans[at + 1]?.firstMillis ?? (isStalled ? Math.max(readMillis, Date.now()) : lastMillis);
+    /** @type {Period[]} */
+    const both = [{ kind: "restorable", from: firstMillis, to: lastMillis, points }, { kind: "gap", from: lastMillis, to: next }];
+    return both.slice(0, next > lastMillis ? 2 : 1);
+  });
+}
+
+/** @param {{ timeline?: Timeline | null, isStalled: boolean }} properties */
+function RestorePoints({ timeline, isStalled }) {
+  const periods = timeline ? periodsOf(timeline, isStalled) : [];
+  const from = Math.min(...periods.map((period) => period.from));
+  const to = Math.max(from + 1, ...periods.map((period) => period.to));
+  const percent = (/** @type {number} */ millis) => `${(100 * millis) / (to - from)}%`;
+  const aside = timeline && html`<p class="hint">Catalog read at ${clockTime(timeline.readMillis)}</p>`;
+  return html`<${Card} title="Restore points" name="restore-points" aside=${aside}>
+    ${timeline?.problems.map((problem) => html`<p class="notice warn"><b>The catalog is incomplete or stale:</b> ${problem}</p>`)}
+    ${periods.length === 0 ? html`<p class="muted">${timeline ? "There is none until the first full backup is complete." : "Reading the catalog…"}</p>` : html`
+      <div class="periods" aria-hidden="true">
+        ${periods.map((period) => html`<i class=${period.kind} style=${{ left: percent(period.from - from), width: percent(period.to - period.from) }}></i>`)}
+      </div>
+      <p class="axis hint"><span>${dateTime(from)}</span><span>${dateTime(to)}</span></p>
+      <${Table} label="Periods, newest first" columns=${["Period", "From", "To", "Length", "Restore points"]}>
+        ${periods.slice(-MAX_ROWS).reverse().map((period) => html`<tr>
+          <th scope="row"><span class="status ${period.kind === "gap" ? "down" : "up"}">${period.kind}</span></th>
+          <td class="nowrap">${dateTime(period.from)}</td>
+          <td class="nowrap">${dateTime(period.to)}</td>
+          <td class="nowrap">${span(period.to - period.from)}</td>
+          <td class="numbers">${period.points?.toLocaleString() ?? "none"}</td>
+        </tr>`)}
+      <//>`}
+  <//>`;
+}

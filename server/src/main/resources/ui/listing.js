@@ -1,0 +1,72 @@
+/** The keys with a prefix, one page at a time. Keys that share their next part are one row, like a directory. */
+
+import { html, useState } from "./vendor/htm-preact-standalone.js";
+import { keysOf, list, nameOf } from "./api.js";
+import { byteSize, counted } from "./format.js";
+import { onListKeys, Table, Text, TimeLeft } from "./parts.js";
+import { PollStatus, usePoll } from "./poll.js";
+
+export const DELIMITERS = ":/";
+const PAGE_SIZE = 50;
+const POLL_MILLIS = 2_000;
+
+/** Beyond this many pages, the earliest ones but the first are forgotten. */
+const MAX_PAGES_BACK = 1_000;
+
+/**
+ * @typedef {import("./route.js").Key} Key
+ * @typedef {{ key: Key, revision?: string, size?: number, expiresAt?: number | null, collection?: { type: string, length: number } }} Item
+ * @typedef {{ items: Item[], prefixes?: Key[], cursor?: string }} Page
+ */
+
+/**
+ * @param {{ prefix: Key, isTree: boolean, worker: string, omitted: string, hidden: string[], selected: Key, changes: number,
+ *   hrefOf: (changes: { prefix?: Key, key?: Key }) => string }} properties
+ *   `omitted` is cut from the start of each name, and the `hidden` keys and prefixes get no row
+ */
+export function Listing({ prefix, isTree, worker, omitted, hidden, selected, changes, hrefOf }) {
+  const [trail, setTrail] = useState([{ cursor: "", before: 0 }]);
+  const { cursor, before } = trail[trail.length - 1];
+  /** @type {import("./poll.js").Polled<Page>} */
+  const polled = usePoll(
+    () => (worker ? keysOf(worker, prefix, cursor, PAGE_SIZE) : list(prefix, cursor, PAGE_SIZE, isTree && DELIMITERS)),
+    POLL_MILLIS,
+    [cursor, changes],
+  );
+  const page = polled.value;
+  const isShown = (/** @type {Key} */ key) => !hidden.includes(nameOf(key));
+  const [groups, items] = [page?.prefixes?.filter(isShown) ?? [], page?.items.filter(({ key }) => isShown(key)) ?? []];
+  const rows = groups.length + items.length;
+  const link = (/** @type {Key} */ key, /** @type {string} */ href, /** @type {number} */ at) => html`<th scope="row">
+    <a class="key" href=${href} tabindex=${at === 0 ? 0 : -1}>
+      <${Text} text=${(typeof key === "string" && key.slice(omitted.length)) || nameOf(key)} />
+    </a>
+  </th>`;
+  const next = () => setTrail([trail[0], ...trail.slice(1).slice(-MAX_PAGES_BACK), { cursor: page?.cursor, before: before + rows }]);
+  return html`
+    <${PollStatus} polled=${polled} />
+    ${page && rows === 0 && html`<p class="empty">${prefix ? "No keys have this prefix." : "There are no keys yet."}</p>`}
+    ${rows > 0 && html`<div class="keylist" onKeyDown=${onListKeys}>
+      <${Table} label="Matching keys; use the arrow keys to navigate" columns=${worker ? ["Name"] : ["Name", "Type", "Size", "TTL"]}>
+        ${groups.map((group, at) => html`<tr key=${`+${nameOf(group)}`} class="group">
+          ${link(group, hrefOf({ prefix: group }), at)}<td class="muted" colspan="3">prefix</td>
+        </tr>`)}
+        ${items.map((item, at) => html`<tr key=${nameOf(item.key)} aria-current=${nameOf(item.key) === nameOf(selected)}>
+          ${link(item.key, hrefOf({ key: item.key }), groups.length + at)}${!worker && html`<${Details} item=${item} />`}
+        </tr>`)}
+      <//>
+    </div>`}
+    ${(trail.length > 1 || page?.cursor) && html`<nav class="pages" aria-label="Pages of keys">
+      <button type="button" disabled=${trail.length === 1} onClick=${() => setTrail(trail.slice(0, -1))}>Previous</button>
+      <p class="hint" role="status">${rows > 0 && `Rows ${(before + 1).toLocaleString()} to ${(before + rows).toLocaleString()}`}</p>
+      <button type="button" disabled=${!page?.cursor} onClick=${next}>Next</button>
+    </nav>`}`;
+}
+
+/** @param {{ item: Item }} properties */
+function Details({ item: { collection, size, expiresAt } }) {
+  return html`
+    <td>${collection?.type ?? "string"}</td>
+    <td class="nowrap numbers">${collection ? counted(collection.length, "element") : size === undefined ? "–" : byteSize(size)}</td>
+    <td>${expiresAt ? html`<${TimeLeft} until=${expiresAt} />` : html`<span class="muted">none</span>`}</td>`;
+}

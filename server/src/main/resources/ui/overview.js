@@ -1,0 +1,147 @@
+/** The first view: whether all is well, the traffic of the last hour, and forms to try a key. */
+
+import { html, useState } from "./vendor/htm-preact-standalone.js";
+import { backupAdvice, clusterAdvice, nodeAdvice } from "./advice.js";
+import { events } from "./api.js";
+import { Chart } from "./chart.js";
+import { Copies } from "./copies.js";
+import { byteSize, latency, rounded } from "./format.js";
+import { Card, span } from "./parts.js";
+import { getJson, PollStatus, usePoll } from "./poll.js";
+import { ReadKey } from "./read.js";
+import { hrefOf } from "./route.js";
+import { firstPrefixOf } from "./session.js";
+import { FigureList, Workers } from "./status.js";
+import { WriteKey } from "./write.js";
+
+const POLL_MILLIS = 5_000;
+
+/** Below this feature level, the controllers do not poll the workers. */
+const STATISTICS_LEVEL = 4;
+
+/**
+ * @typedef {{ atMillis: number, requests: number, errors: number, p50Micros: number, p99Micros: number, maxMicros: number,
+ *   unreported: number }} Point
+ * @typedef {{ storedBytes: number, ledBytes: number, logBytes: number, freeBytes: number, totalBytes: number,
+ *   certificateEndMillis?: number, redis: Record<string, number> }} Sample
+ * @typedef {{ nowMillis: number, intervalMillis: number, points: Point[], level: number, diskLow: string[],
+ *   workers: Record<string, { ageMillis: number, sample: Sample }>, releases: Record<string, { version: string, level: number }>,
+ *   maintenance: { draining: string[], drained: string[], warnings: string[], awaitsSalvage: boolean },
+ *   certificateEndMillis?: number }} Overview
+ * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number }} Worker
+ * @typedef {{ workers: Worker[], partitions: { detail: string }[], conditions: string[], counts: Record<string, number>,
+ *   summary: Record<string, number>, controller: { id: string } }} Cluster
+ * @typedef {{ cluster?: Cluster, workers: Worker[], query: URLSearchParams,
+ *   rights: { reads: string[], writes: string[], monitor: boolean, admin: boolean } }} ViewProperties
+ */
+
+/** @returns {import("./poll.js").Polled<Overview>} */
+export const useOverview = () => usePoll(() => getJson("/ui/api/overview"), POLL_MILLIS);
+
+/** @param {ViewProperties} properties */
+export function OverviewView({ cluster, workers, rights }) {
+  const [touched, setTouched] = useState(null);
+  const [written, setWritten] = useState(null);
+  const onChanged = (/** @type {import("./route.js").Key} */ key) => setTouched({ key });
+  const onWritten = (/** @type {string} */ key) => {
+    onChanged(key);
+    setWritten({ key });
+  };
+  const prefix = firstPrefixOf(rights);
+  const mayWrite = rights.writes.length > 0;
+  const forms = rights.reads.length > 0 && html`<div class="side">
+    ${mayWrite && html`<${WriteKey} workers=${workers} prefix=${rights.writes[0]} onWritten=${onWritten} />`}
+    <${ReadKey} workers=${workers} prefix=${prefix} written=${written} onRead=${onChanged} onChanged=${mayWrite && onChanged} />
+  </div>`;
+  const copies = html`<${Copies} workers=${workers} partitions=${cluster?.partitions} prefix=${prefix} wanted=${touched} />`;
+  return rights.monitor
+    ? html`<${Monitored} cluster=${cluster} forms=${forms} copies=${copies} />`
+    : html`${forms}<div class="state">${copies}</div>`;
+}
+
+/** @param {{ cluster?: Cluster, forms: unknown, copies: unknown }} properties */
+function Monitored({ cluster, forms, copies }) {
+  const polled = useOverview();
+  const backup = usePoll(() => getJson("/ui/api/backup"), POLL_MILLIS).value?.status;
+  const overview = polled.value;
+  const advice = cluster && overview && backup &&
+    [...clusterAdvice(cluster), ...backupAdvice(backup), ...nodeAdvice(overview, cluster.controller.id)];
+  return html`
+    <div class="wide summary">
+      ${advice && !polled.problem && html`<${AdviceList} advice=${advice} hasBackup=${Boolean(backup.backup)} />`}
+      ${cluster && html`<${FigureList} figures=${figuresOf(cluster, overview, backup)} />`}
+    </div>
+    ${forms}
+    <div class="state ${forms ? "" : "wide"}">
+      <${Traffic} polled=${polled} />
+      ${copies}
+      ${cluster && html`<${Workers} cluster=${cluster} overview=${overview} />`}
+    </div>`;
+}
+
+/** @param {{ advice: import("./advice.js").Advice[], hasBackup: boolean }} properties */
+function AdviceList({ advice, hasBackup }) {
+  return html`<ul class="advice" aria-label="Health">
+    ${advice.length === 0 && html`<li class="notice good">
+      <b>Everything is fine.</b> All workers are up, and every partition has all its replicas.
+      ${!hasBackup && html` There is <a href=${hrefOf("backups")}>no backup</a>.`}
+    </li>`}
+    ${advice.map(({ tone, what, action, view }) => html`<li class="notice ${tone}">
+      <b>${what}</b> ${action} ${view && html`<a href=${hrefOf(view)}>Details</a>`}
+    </li>`)}
+  </ul>`;
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Overview} [overview]
+ * @param {import("./backups.js").Status} [status]
+ */
+function figuresOf({ summary, counts }, overview, status) {
+  const last = overview?.points.at(-1);
+  const current = overview?.points.length && last && overview.nowMillis - last.atMillis < 3 * overview.intervalMillis ? last : undefined;
+  const samples = Object.values(overview?.workers ?? {}).filter(({ ageMillis }) => ageMillis < 2 * (overview?.intervalMillis ?? 0));
+  const backup = status?.backup;
+  return [
+    { name: "Workers up", value: summary.workersUp, of: summary.workersRegistered, tone: summary.workersUp < summary.workersRegistered && "warn" },
+    { name: "Partitions healthy", value: counts.healthy, of: summary.partitions, tone: counts.unwritable > 0 ? "bad" : counts.under > 0 && "warn" },
+    { name: "Requests per second", value: current ? rounded(current.requests) : "–" },
+    { name: "p99 latency", value: current?.requests ? latency(current.p99Micros) : "–" },
+    { name: "Data size", value: samples.length > 0 ? byteSize(samples.reduce((sum, { sample }) => sum + sample.ledBytes, 0)) : "–" },
+    {
+      name: "Newest restore point",
+      value: backup?.newest ? `${span(backup.lagMillis)} ago` : status ? "none" : "–",
+      tone: status && backupAdvice(status)[0]?.tone,
+    },
+  ];
+}
+
+/** @type {(member: "p50Micros" | "p99Micros" | "maxMicros") => (point: Point) => number | null} */
+const ofRequests = (member) => (point) => (point.requests > 0 ? point[member] : null);
+
+const RATES = [
+  { name: "requests", style: "first", valueOf: (/** @type {Point} */ point) => point.requests },
+  { name: "errors", style: "errors", valueOf: (/** @type {Point} */ point) => point.errors },
+];
+const LATENCIES = [
+  { name: "p50", style: "first", valueOf: ofRequests("p50Micros") },
+  { name: "p99", style: "second", valueOf: ofRequests("p99Micros") },
+  { name: "max", style: "third", valueOf: ofRequests("maxMicros") },
+];
+
+/** @param {{ polled: import("./poll.js").Polled<Overview> }} properties */
+function Traffic({ polled }) {
+  const overview = polled.value;
+  /** @type {{ time: string, kind: string, who: string }[]} */
+  const recent = usePoll(events, POLL_MILLIS).value ?? [];
+  const marks = recent.filter(({ kind }) => kind === "suspected").map(({ time, who }) => ({ atMillis: Date.parse(time), label: who }));
+  const hint = overview && overview.level < STATISTICS_LEVEL ? "Available once every node runs release 0.3.0"
+    : overview?.points.length === 0 ? "The first point takes a few seconds" : "HTTP and Redis, up to one hour";
+  return html`<${Card} title="Traffic" name="traffic" aside=${html`<p class="hint">${hint}</p>`}>
+    <${PollStatus} polled=${polled} />
+    ${overview && html`<div class="charts">
+      <${Chart} title="Per second" series=${RATES} format=${rounded} overview=${overview} marks=${marks} />
+      <${Chart} title="Latency" series=${LATENCIES} format=${latency} logarithmic=${true} overview=${overview} marks=${marks} />
+    </div>`}
+  <//>`;
+}

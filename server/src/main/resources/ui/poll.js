@@ -1,0 +1,90 @@
+/** Keeps data up to date while the page is visible, and says when it is not. */
+
+import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
+import { ask, isRefusal } from "./api.js";
+import { clockTime } from "./format.js";
+import { Failure } from "./parts.js";
+
+/** The pause is at least this many times as long as the fastest load, so that an expensive view stays cheap. */
+const PAUSE_FACTOR = 100;
+const MAX_PAUSE_MILLIS = 60_000;
+const BAD_REQUEST = 400;
+
+/** @typedef {import("./api.js").Problem} Problem */
+
+/**
+ * @template T
+ * @typedef {{ value?: T, loadedMillis?: number, problem?: Problem, refresh: () => void }} Polled
+ */
+
+/**
+ * @template T
+ * @param {() => Promise<T>} load
+ * @param {number} minPauseMillis
+ * @param {unknown[]} [inputs] if one changes, the value is discarded and loaded again
+ * @returns {Polled<T>} after a failure, the last value together with the problem
+ */
+export function usePoll(load, minPauseMillis, inputs = []) {
+  const identity = JSON.stringify(inputs);
+  const [state, setState] = useState({});
+  const [refreshes, setRefreshes] = useState(0);
+  useEffect(() => {
+    let timer = 0;
+    let stopped = false;
+    let loading = false;
+    let fastestMillis = Infinity;
+    /** @param {object} changes */
+    const update = (changes) =>
+      stopped || setState((/** @type {{ identity?: string }} */ before) => ({ ...(before.identity === identity && before), identity, ...changes }));
+    const poll = async () => {
+      if (loading || stopped || document.hidden) {
+        return;
+      }
+      clearTimeout(timer);
+      loading = true;
+      const started = performance.now();
+      let pauseMillis = minPauseMillis;
+      try {
+        update({ value: await load(), loadedMillis: Date.now(), problem: undefined });
+        fastestMillis = Math.min(fastestMillis, performance.now() - started);
+        pauseMillis = Math.max(minPauseMillis, PAUSE_FACTOR * fastestMillis);
+      } catch (failure) {
+        const problem = /** @type {Problem} */ (failure);
+        update(isRefusal(problem) ? { problem, value: undefined } : { problem });
+        pauseMillis = isRefusal(problem) || problem.status === BAD_REQUEST ? MAX_PAUSE_MILLIS : minPauseMillis;
+      }
+      loading = false;
+      timer = setTimeout(poll, Math.min(MAX_PAUSE_MILLIS, pauseMillis));
+    };
+    document.addEventListener("visibilitychange", poll);
+    poll();
+    return () => {
+      stopped = true;
+      clearTimeout(timer);
+      document.removeEventListener("visibilitychange", poll);
+    };
+  }, [identity, refreshes]);
+  return { ...(state.identity === identity && state), refresh: () => setRefreshes((/** @type {number} */ count) => count + 1) };
+}
+
+/**
+ * @param {string} path
+ * @returns {Promise<any>}
+ */
+export async function getJson(path) {
+  return (await ask(path)).json();
+}
+
+/**
+ * Says that polled data is missing or stale, and why.
+ *
+ * @param {{ polled: Polled<unknown> }} properties
+ */
+export function PollStatus({ polled: { value, loadedMillis, problem } }) {
+  if (value === undefined) {
+    return problem ? html`<${Failure} problem=${problem} />` : html`<p class="empty">Loading…</p>`;
+  }
+  return problem && html`<p class="notice warn" role="status">
+    <b>Stale: as of ${clockTime(loadedMillis ?? 0)}.</b> ${problem.detail || problem.title}
+  </p>`;
+}

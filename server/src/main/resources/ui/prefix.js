@@ -1,0 +1,59 @@
+/** Counts the keys with a prefix, and deletes them once the user has seen the count. */
+
+import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { count, nameOf, Problem, removeSome } from "./api.js";
+import { counted } from "./format.js";
+import { Failure, Results, Text, useRequest } from "./parts.js";
+
+/** @param {{ prefix: import("./route.js").Key, mayDelete: boolean, onChanged: () => void }} properties */
+export function PrefixActions({ prefix, mayDelete, onChanged }) {
+  const [state, run] = useRequest();
+  const [deleted, setDeleted] = useState(/** @type {number | null} */ (null));
+  const stopped = useRef(false);
+  useEffect(() => () => (stopped.current = true), []);
+
+  const countKeys = (/** @type {boolean} */ toDelete) => {
+    setDeleted(null);
+    run(async () => ({ keys: await count(prefix), toDelete }));
+  };
+  const deleteKeys = () => run(async () => {
+    stopped.current = false;
+    setDeleted(0);
+    try {
+      let cursor;
+      do {
+        const page = await removeSome(prefix, cursor);
+        setDeleted((/** @type {number} */ before) => before + page.deleted);
+        if (page.detail) {
+          throw new Problem(0, { title: "The deletion is incomplete", detail: page.detail, outcome: page.unknown > 0 ? "unknown" : "not_applied" });
+        }
+        cursor = page.cursor;
+      } while (cursor && !stopped.current);
+      return { isComplete: !cursor };
+    } finally {
+      onChanged();
+    }
+  });
+  const { keys, toDelete, isComplete } = state.value ?? {};
+  return html`<div class="prefix-actions">
+    <p class="confirm">
+      <button type="button" disabled=${state.busy} onClick=${() => countKeys(false)}>Count all</button>
+      ${mayDelete && html`<button type="button" class="quiet" disabled=${state.busy} onClick=${() => countKeys(true)}>Delete prefix…</button>`}
+    </p>
+    <${Results}>
+      ${state.busy && deleted === null && html`<p class="hint">Counting…</p>`}
+      ${keys !== undefined && html`<p class="confirm">
+        <span>${counted(keys, "key")} ${prefix ? html`with the prefix <code><${Text} text=${nameOf(prefix)} /></code>` : "in total"}.</span>
+        ${toDelete && keys > 0 && html`
+          <button type="button" class="danger" onClick=${deleteKeys}>Delete ${counted(keys, "key")}</button>
+          <button type="button" onClick=${() => run(async () => null)}>Cancel</button>
+          <span class="hint">Keys that are written meanwhile are deleted too.</span>`}
+      </p>`}
+      ${deleted !== null && html`<p class="confirm">
+        ${state.busy ? "Deleting:" : isComplete ? "Done:" : "Stopped early:"} ${counted(deleted, "key")} deleted.
+        ${state.busy && html`<button type="button" onClick=${() => (stopped.current = true)}>Stop</button>`}
+      </p>`}
+      ${state.problem && html`<${Failure} problem=${state.problem} />`}
+    <//>
+  </div>`;
+}
