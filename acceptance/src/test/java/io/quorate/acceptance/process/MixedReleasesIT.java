@@ -40,6 +40,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * which release 0.1.0 ignores.
  */
 @SuppressWarnings("deprecation")
+@Tag("long")
 class MixedReleasesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int COUNTERS = 2;
@@ -76,7 +77,6 @@ class MixedReleasesIT {
     }
 
     @Test
-    @Tag("long")
     void the_first_release_is_upgraded_under_load(TestReporter reporter) throws Exception {
         upgrade("0.1.0", "59aea36", FeatureLevel.FIRST, reporter);
     }
