@@ -116,7 +116,7 @@ function Pane({ player, film, side, time, open }) {
   return html`
     ${useMemo(() => html`<${Title} player=${player} side=${side} />`, [film])}
     ${useMemo(() => html`<${Verdict} film=${film} time=${time} replays=${player.replays} availability=${availability} />`, judged)}
-    <${Stage} film=${film} time=${time} hurries=${hurries} onPick=${onPick} />
+    <${Stage} film=${film} time=${time} hurries=${hurries} showsLinks=${!player.replays} onPick=${onPick} />
     ${useMemo(() => html`<ol class="sentences" aria-live=${player.moves ? "off" : "polite"}>
       ${film.remarks.slice(Math.max(0, said - SENTENCES), said).map((remark) => html`<li key=${remark} class=${remark.topic}>
         ${remark.text} ${remark.rule && html`<button class="quiet" onClick=${() => open({ kind: Chapter, rule: remark.rule })}>Rule: ${remark.rule}</button>`}

@@ -17,7 +17,7 @@ export function availabilityAt(film, time) {
   const reachableFrom = (/** @type {string} */ one) => running.filter(({ id }) => !cut.includes(`${one}>${id}`) && !cut.includes(`${id}>${one}`));
   const acceptsWrites = (/** @type {{ diskFull: boolean }[]} */ group) => group.filter(({ diskFull }) => !diskFull).length >= quorum;
   if (running.length === 0) {
-    return ["warn", "Unavailable:", "no replica is running"];
+    return ["warn", "Unavailable:", "no replica is up"];
   }
   // The prototype has no terms. Any of its replicas serves reads.
   if (term === 0) {
@@ -28,6 +28,9 @@ export function availabilityAt(film, time) {
   if (leader) {
     return leader.diskFull ? ["warn", "Reads only:", "disk full"] : ["good", "Available", ""];
   }
-  const reason = !hasController ? "no failover without the controller" : stuck ? "too few replicas for an election" : leaders.length > 0 ? "the leader has no quorum" : "no leader";
+  if (leaders.some(({ copy }) => copy.leaseUntil > time)) {
+    return ["warn", "Reads only:", "no quorum"];
+  }
+  const reason = leaders.length > 0 ? "no quorum" : !hasController ? "no leader or controller" : stuck ? "too few replicas" : "no leader";
   return ["warn", "Unavailable:", reason];
 }

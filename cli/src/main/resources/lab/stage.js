@@ -41,7 +41,7 @@ function layoutOf(workers) {
 }
 
 /** @param hurries whether time goes so fast that routine messages would only flicker */
-export function Stage({ film, time, hurries, onPick }) {
+export function Stage({ film, time, hurries, showsLinks, onPick }) {
   const layout = useMemo(() => layoutOf(Object.keys(film.workers)), [film]);
   const cluster = sceneAt(film.cluster, time);
   const flights = during(film.flights, time).filter((flight) => !((hurries || film.hidden.includes("controller")) && flight.routine));
@@ -61,7 +61,7 @@ export function Stage({ film, time, hurries, onPick }) {
       ${!isPlain && html`<button class="node controller ${cluster.up ? "" : "down"}" ...${node(CONTROLLER)}>
         <b>controller</b> <span>${opinionOf(cluster, !film.hidden.includes("terms"))}</span>
       </button>`}
-      ${layout.pairs.filter((pair) => pair.every(isShown)).map((pair) => html`<${Line} pair=${pair} layout=${layout} cluster=${cluster} onPick=${onPick} />`)}`, [cluster])}
+      ${layout.pairs.filter((pair) => pair.every(isShown)).map((pair) => html`<${Line} pair=${pair} layout=${layout} cluster=${cluster} isShown=${showsLinks} onPick=${onPick} />`)}`, [cluster])}
     <div class="flights" aria-hidden="true">${flights.map((flight) => html`<${Flight} key=${flight} flight=${flight} time=${time} layout=${layout} />`)}</div>
   </div>`;
 }
@@ -123,7 +123,7 @@ function Slot({ index, term, text, onDisk, committed, showsTerms }) {
   </span>`;
 }
 
-function Line({ pair, layout, cluster, onPick }) {
+function Line({ pair, layout, cluster, isShown, onPick }) {
   const [one, other] = pair;
   const ways = [pair, [other, one]];
   const cut = ways.filter((way) => cluster.cut.includes(way.join(">")));
@@ -133,7 +133,7 @@ function Line({ pair, layout, cluster, onPick }) {
   const ends = { x1: `${x1}%`, y1, x2: `${x2}%`, y2 };
   const label = `Link ${pair.map(nameOf).join(" – ")}: ${words}`;
   const pick = (event) => onPick && onPick(pair, event);
-  return (onPick || state !== "whole") && html`<div class="line ${state}">
+  return (isShown || state !== "whole") && html`<div class="line ${state}">
     <svg aria-hidden="true"><line ...${ends} /><line class="wide" ...${ends} onClick=${pick} /></svg>
     <button class="knot" data-line=${pair.join(".")} style=${{ left: `${x}%`, top: `${y}px` }} disabled=${!onPick} aria-haspopup="dialog" aria-label=${label} title=${label} onClick=${pick}>
       ${cut.length === 1 ? cut[0].join("↛") : { cut: "✕", slow: "slow" }[state]}

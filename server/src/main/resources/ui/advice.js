@@ -102,5 +102,5 @@ export function backupAdvice({ backup, restore, problems }) {
     return [];
   }
   const age = backup.newest ? `The newest restore point is ${span(backup.lagMillis)} old.` : "There is no restore point yet.";
-  return [{ tone: "bad", what: "The backup has stalled.", action: `${age} ${problems[0] ?? "Check the speed of the target and the nodes' logs."}`, view: "backups" }];
+  return [{ tone: "bad", what: "The backup has stalled.", action: `${age} ${problems[0] ? `Cause: ${problems[0]}.` : "Check the speed of the target and the nodes' logs."}`, view: "backups" }];
 }

@@ -25,6 +25,9 @@ export class Problem extends Error {
   }
 }
 
+/** The shortest response time so far, which is about the latency of the network. */
+export let roundTripMillis = Infinity;
+
 let tell = () => {};
 
 /** Has a listener told who uses the page whenever something was refused to them: null once they have to sign in. */
@@ -88,6 +91,7 @@ export async function ask(path, options = {}, isSignedIn = stillSignedIn) {
 }
 
 async function request(path, options = {}) {
+  const started = performance.now();
   let response;
   try {
     response = await fetch(path, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...options });
@@ -99,6 +103,7 @@ async function request(path, options = {}) {
       retryable: true,
     });
   }
+  roundTripMillis = Math.min(roundTripMillis, performance.now() - started);
   if (response.ok || response.status === 304) {
     return response;
   }

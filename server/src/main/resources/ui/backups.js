@@ -9,12 +9,15 @@ import { getJson, PollStatus, usePoll } from "./poll.js";
 const POLL_MILLIS = 2_000;
 const MAX_ROWS = 20;
 
+/** The name and the style of each kind of period. */
+const KINDS = { restorable: ["restorable", "up"], gap: ["gap", "down"], unread: ["not read yet", "muted"] };
+
 /**
  * @typedef {{ target: string, everySeconds: number, started: string, newest?: string, lagMillis: number, copiesDue: number,
  *   spooledBytes: number }} Backup
  * @typedef {{ backup?: Backup, restore?: { stage: string, replicasLeft: number }, problems: string[] }} Status
  * @typedef {{ readMillis: number, spans: { firstMillis: number, lastMillis: number, points: number }[], problems: string[] }} Timeline
- * @typedef {{ kind: "restorable" | "gap", from: number, to: number, points?: number }} Period
+ * @typedef {{ kind: keyof typeof KINDS, from: number, to: number, points?: number }} Period
  */
 
 export function BackupsView() {
@@ -31,7 +34,7 @@ export function BackupsView() {
         No backup is running. Replicas do not protect against a mistaken deletion. Start one with <code>quorate backup start DIRECTORY</code>.
       </p>`}
     <//>`}
-    ${backup && html`<${RestorePoints} timeline=${timeline} isStalled=${advice[0]?.tone === "bad"} />`}
+    ${backup && html`<${RestorePoints} timeline=${timeline} backup=${backup} isStalled=${advice[0]?.tone === "bad"} />`}
   </div>`;
 }
 
@@ -48,39 +51,43 @@ function BackupFacts({ backup }) {
 
 /**
  * @param {Timeline} timeline
- * @param {boolean} isStalled whether the time since the last restore point is a gap
+ * @param {Backup} backup its status is more recent than the timeline
+ * @param {boolean} isStalled whether the time since the newest restore point is a gap
  * @returns {Period[]} oldest first
  */
-function periodsOf({ spans, readMillis }, isStalled) {
-  return spans.flatMap(({ firstMillis, lastMillis, points }, at) => {
-    const next = spans[at + 1]?.firstMillis ?? (isStalled ? Math.max(readMillis, Date.now()) : lastMillis);
-    /** @type {Period[]} */
-    const both = [{ kind: "restorable", from: firstMillis, to: lastMillis, points }, { kind: "gap", from: lastMillis, to: next }];
-    return both.slice(0, next > lastMillis ? 2 : 1);
-  });
+function periodsOf({ spans }, { newest, lagMillis }, isStalled) {
+  const lastRead = spans.at(-1)?.lastMillis ?? NaN;
+  const newestMillis = Math.max(lastRead, newest ? Date.parse(newest) : 0);
+  /** @type {Period[]} */
+  const periods = spans.flatMap(({ firstMillis, lastMillis, points }, at) => [
+    { kind: "restorable", from: firstMillis, to: lastMillis, points },
+    { kind: "gap", from: lastMillis, to: spans[at + 1]?.firstMillis ?? lastMillis },
+  ]);
+  periods.push({ kind: "unread", from: lastRead, to: newestMillis }, { kind: "gap", from: newestMillis, to: newestMillis + (isStalled ? lagMillis : 0) });
+  return periods.filter(({ kind, from, to }) => kind === "restorable" || to > from);
 }
 
-/** @param {{ timeline?: Timeline | null, isStalled: boolean }} properties */
-function RestorePoints({ timeline, isStalled }) {
-  const periods = timeline ? periodsOf(timeline, isStalled) : [];
+/** @param {{ timeline?: Timeline | null, backup: Backup, isStalled: boolean }} properties */
+function RestorePoints({ timeline, backup, isStalled }) {
+  const periods = timeline ? periodsOf(timeline, backup, isStalled) : [];
   const from = Math.min(...periods.map((period) => period.from));
   const to = Math.max(from + 1, ...periods.map((period) => period.to));
   const percent = (/** @type {number} */ millis) => `${(100 * millis) / (to - from)}%`;
   const aside = timeline && html`<p class="hint">Catalog read at ${clockTime(timeline.readMillis)}</p>`;
   return html`<${Card} title="Restore points" name="restore-points" aside=${aside}>
     ${timeline?.problems.map((problem) => html`<p class="notice warn"><b>The catalog is incomplete or stale:</b> ${problem}</p>`)}
-    ${periods.length === 0 ? html`<p class="muted">${timeline ? "There is none until the first full backup is complete." : "Reading the catalog…"}</p>` : html`
+    ${periods.length === 0 ? html`<p class="muted">${timeline ? "There was none yet: the first one needs a full backup." : "Reading the catalog…"}</p>` : html`
       <div class="periods" aria-hidden="true">
         ${periods.map((period) => html`<i class=${period.kind} style=${{ left: percent(period.from - from), width: percent(period.to - period.from) }}></i>`)}
       </div>
       <p class="axis hint"><span>${dateTime(from)}</span><span>${dateTime(to)}</span></p>
       <${Table} label="Periods, newest first" columns=${["Period", "From", "To", "Length", "Restore points"]}>
         ${periods.slice(-MAX_ROWS).reverse().map((period) => html`<tr>
-          <th scope="row"><span class="status ${period.kind === "gap" ? "down" : "up"}">${period.kind}</span></th>
+          <th scope="row"><span class="status nowrap ${KINDS[period.kind][1]}">${KINDS[period.kind][0]}</span></th>
           <td class="nowrap">${dateTime(period.from)}</td>
           <td class="nowrap">${dateTime(period.to)}</td>
           <td class="nowrap">${span(period.to - period.from)}</td>
-          <td class="numbers">${period.points?.toLocaleString() ?? "none"}</td>
+          <td class="numbers">${period.points?.toLocaleString() ?? "–"}</td>
         </tr>`)}
       <//>`}
   <//>`;

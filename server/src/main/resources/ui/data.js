@@ -12,7 +12,7 @@ import { firstPrefixOf } from "./session.js";
 import { Watch } from "./watch.js";
 
 const TYPING_MILLIS = 250;
-const DATABASE_POLL_MILLIS = 15_000;
+const DATABASE_POLL_MILLIS = 60_000;
 const MAX_DATABASES = 256;
 
 /** The keys of Redis database n begin with `{redis:n}`. */

@@ -20,7 +20,7 @@ const MAX_FIELDS = 20;
 export function Elements({ name }) {
   const [trail, setTrail] = useState(/** @type {Position[]} */ ([{ before: 0 }]));
   const { cursor, before, revision } = trail[trail.length - 1];
-  const polled = usePoll(() => elements(name, cursor, PAGE_SIZE), POLL_MILLIS, [name, cursor]);
+  const polled = usePoll(() => elements(name, cursor, PAGE_SIZE), POLL_MILLIS, [name, cursor], true);
   const page = polled.value;
   const count = page?.elements.length ?? 0;
   const next = () => setTrail([...trail, { cursor: page.cursor, before: before + count, revision: page.revision }]);

@@ -19,7 +19,7 @@ const MAX_FILE_NAME_CHARS = 100;
  */
 export function KeyPanel({ name, mayWrite, closeHref, onChanged }) {
   /** @type {import("./poll.js").Polled<Version | null>} */
-  const polled = usePoll(() => readIfPresent(name), POLL_MILLIS);
+  const polled = usePoll(() => readIfPresent(name), POLL_MILLIS, [], true);
   const version = polled.value;
   // An action keeps the version that was shown when it began, whatever arrives later.
   const [action, setAction] = useState(/** @type {{ kind: "edit" | "delete", base: Version | null } | null} */ (null));

@@ -8,7 +8,7 @@ import { PollStatus, usePoll } from "./poll.js";
 
 export const DELIMITERS = ":/";
 const PAGE_SIZE = 50;
-const POLL_MILLIS = 2_000;
+const POLL_MILLIS = 5_000;
 
 /** Beyond this many pages, the earliest ones but the first are forgotten. */
 const MAX_PAGES_BACK = 1_000;
@@ -32,6 +32,7 @@ export function Listing({ prefix, isTree, worker, omitted, hidden, selected, cha
     () => (worker ? keysOf(worker, prefix, cursor, PAGE_SIZE) : list(prefix, cursor, PAGE_SIZE, isTree && DELIMITERS)),
     POLL_MILLIS,
     [cursor, changes],
+    true,
   );
   const page = polled.value;
   const isShown = (/** @type {Key} */ key) => !hidden.includes(nameOf(key));

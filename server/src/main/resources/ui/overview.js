@@ -16,6 +16,9 @@ import { WriteKey } from "./write.js";
 
 const POLL_MILLIS = 5_000;
 
+/** Most urgent first. */
+const TONES = ["bad", "warn", "busy"];
+
 /** Below this feature level, the controllers do not poll the workers. */
 const STATISTICS_LEVEL = 4;
 
@@ -65,7 +68,8 @@ function Monitored({ cluster, forms, copies }) {
   const backup = usePoll(() => getJson("/ui/api/backup"), POLL_MILLIS).value?.status;
   const overview = polled.value;
   const advice = cluster && overview && backup &&
-    [...clusterAdvice(cluster), ...backupAdvice(backup), ...nodeAdvice(overview, cluster.controller.id)];
+    [...clusterAdvice(cluster), ...backupAdvice(backup), ...nodeAdvice(overview, cluster.controller.id)]
+      .sort((one, other) => TONES.indexOf(one.tone) - TONES.indexOf(other.tone));
   return html`
     <div class="wide summary">
       ${advice && !polled.problem && html`<${AdviceList} advice=${advice} hasBackup=${Boolean(backup.backup)} />`}
@@ -99,7 +103,7 @@ function AdviceList({ advice, hasBackup }) {
  */
 function figuresOf({ summary, counts }, overview, status) {
   const last = overview?.points.at(-1);
-  const current = overview?.points.length && last && overview.nowMillis - last.atMillis < 3 * overview.intervalMillis ? last : undefined;
+  const current = overview && last && overview.nowMillis - last.atMillis < 3 * overview.intervalMillis ? last : undefined;
   const samples = Object.values(overview?.workers ?? {}).filter(({ ageMillis }) => ageMillis < 2 * (overview?.intervalMillis ?? 0));
   const backup = status?.backup;
   return [

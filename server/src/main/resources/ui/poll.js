@@ -1,20 +1,23 @@
 /** Keeps data up to date while the page is visible, and says when it is not. */
 
 import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
-import { ask, isRefusal } from "./api.js";
+import { ask, isRefusal, roundTripMillis } from "./api.js";
 import { clockTime } from "./format.js";
-import { Failure } from "./parts.js";
+import { Failure, span } from "./parts.js";
 
-/** The pause is at least this many times as long as the fastest load, so that an expensive view stays cheap. */
-const PAUSE_FACTOR = 100;
+/** A paced poll pauses this many times as long as the cluster needs for it, so that an expensive view stays cheap. */
+const PAUSE_FACTOR = 200;
 const MAX_PAUSE_MILLIS = 60_000;
+
+/** The page mentions a longer pause. */
+const NOTICEABLE_MILLIS = 10_000;
 const BAD_REQUEST = 400;
 
 /** @typedef {import("./api.js").Problem} Problem */
 
 /**
  * @template T
- * @typedef {{ value?: T, loadedMillis?: number, problem?: Problem, refresh: () => void }} Polled
+ * @typedef {{ value?: T, loadedMillis?: number, pacedMillis?: number, problem?: Problem, refresh: () => void }} Polled
  */
 
 /**
@@ -22,9 +25,10 @@ const BAD_REQUEST = 400;
  * @param {() => Promise<T>} load
  * @param {number} minPauseMillis
  * @param {unknown[]} [inputs] if one changes, the value is discarded and loaded again
+ * @param {boolean} [isPaced] whether the cost depends on the data
  * @returns {Polled<T>} after a failure, the last value together with the problem
  */
-export function usePoll(load, minPauseMillis, inputs = []) {
+export function usePoll(load, minPauseMillis, inputs = [], isPaced = false) {
   const identity = JSON.stringify(inputs);
   const [state, setState] = useState({});
   const [refreshes, setRefreshes] = useState(0);
@@ -45,16 +49,20 @@ export function usePoll(load, minPauseMillis, inputs = []) {
       const started = performance.now();
       let pauseMillis = minPauseMillis;
       try {
-        update({ value: await load(), loadedMillis: Date.now(), problem: undefined });
+        const value = await load();
+        // One slow load says little: it may have met a failover, or code that was not compiled yet.
+        const isFirst = fastestMillis === Infinity;
         fastestMillis = Math.min(fastestMillis, performance.now() - started);
-        pauseMillis = Math.max(minPauseMillis, PAUSE_FACTOR * fastestMillis);
+        const pacedMillis = isPaced && !isFirst ? Math.min(MAX_PAUSE_MILLIS, PAUSE_FACTOR * (fastestMillis - roundTripMillis)) : 0;
+        pauseMillis = Math.max(minPauseMillis, pacedMillis);
+        update({ value, loadedMillis: Date.now(), pacedMillis, problem: undefined });
       } catch (failure) {
         const problem = /** @type {Problem} */ (failure);
         update(isRefusal(problem) ? { problem, value: undefined } : { problem });
         pauseMillis = isRefusal(problem) || problem.status === BAD_REQUEST ? MAX_PAUSE_MILLIS : minPauseMillis;
       }
       loading = false;
-      timer = setTimeout(poll, Math.min(MAX_PAUSE_MILLIS, pauseMillis));
+      timer = setTimeout(poll, pauseMillis);
     };
     document.addEventListener("visibilitychange", poll);
     poll();
@@ -80,9 +88,12 @@ export async function getJson(path) {
  *
  * @param {{ polled: Polled<unknown> }} properties
  */
-export function PollStatus({ polled: { value, loadedMillis, problem } }) {
+export function PollStatus({ polled: { value, loadedMillis, pacedMillis = 0, problem, refresh } }) {
   if (value === undefined) {
     return problem ? html`<${Failure} problem=${problem} />` : html`<p class="empty">Loading…</p>`;
+  }
+  if (!problem && pacedMillis > NOTICEABLE_MILLIS) {
+    return html`<p class="hint">Refreshes every ${span(pacedMillis)}. <button type="button" class="quiet" onClick=${refresh}>Refresh now</button></p>`;
   }
   return problem && html`<p class="notice warn" role="status">
     <b>Stale: as of ${clockTime(loadedMillis ?? 0)}.</b> ${problem.detail || problem.title}

@@ -63,7 +63,7 @@ function Zones({ workers }) {
     const members = workers.filter(({ zone }) => `${zone}/`.startsWith(`${shown[at]}/`));
     return html`<tr>
       <th scope="row" class="nowrap">${shown[at]}${regions.includes(shown[at]) && html` <span class="muted zone">region</span>`}</th>
-      <td class="nowrap numbers">${members.filter(({ status }) => status === "up").length} of ${members.length}</td>
+      <td class="nowrap numbers">${members.filter(({ status }) => status === "up").length} of ${members.length} up</td>
       <td><${Loss} plan=${plan} /></td>
     </tr>`;
   };
@@ -71,7 +71,7 @@ function Zones({ workers }) {
     ${all.length === 0
       ? html`<p class="muted">No worker has a zone. Set <code>ZONE</code>, such as <code>eu/rack-1</code>, to spread the replicas over racks or regions.</p>`
       : html`<${PollStatus} polled=${plans} />
-        ${plans.value && html`<${Table} label="Zones" columns=${["Zone", "Workers up", "If it is lost"]}>${plans.value.map(rowOf)}<//>`}`}
+        ${plans.value && html`<${Table} label="Zones" columns=${["Zone", "Workers", "If it is lost"]}>${plans.value.map(rowOf)}<//>`}`}
     ${all.length > shown.length && html`<p class="hint">And ${all.length - shown.length} more.</p>`}
   <//>`;
 }

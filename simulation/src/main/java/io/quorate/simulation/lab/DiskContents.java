@@ -46,7 +46,7 @@ final class DiskContents {
         if (wasStored && !isStored(current)) {
             recording.lost(
                     worker,
-                    "%s was acknowledged, but its last copy was on the disk of %s, which was replaced."
+                    "%s was acknowledged, but %s lost the last disk with it before it could be copied."
                             .formatted(current.getFirst(), worker));
         }
     }
