@@ -26,6 +26,14 @@ const DATABASE = /^\{redis:([1-9]\d{0,2})\}/;
 const databaseOf = (key) => DATABASE.exec(nameOf(key))?.[0] ?? "";
 
 /**
+ * Returns the stored form of a typed key or prefix, which may name a database itself.
+ *
+ * @param {string} database
+ * @param {string} text
+ */
+const inDatabase = (database, text) => (databaseOf(text) ? text : database + text);
+
+/**
  * @param {string[]} granted prefixes
  * @param {Key} key
  */
@@ -55,16 +63,17 @@ export function DataView({ workers, rights, query }) {
   const here = (/** @type {Record<string, Key>} */ changed) => hrefOf("data", { prefix, key: selected, worker, flat: query.get("flat") ?? "", ...changed });
   const database = databaseOf(prefix);
   const parts = typeof prefix === "string" ? (prefix.slice(database.length).match(new RegExp(`[^${DELIMITERS}]*[${DELIMITERS}]`, "g")) ?? []) : [];
+  const hasNavigated = useRef(false);
   const identity = JSON.stringify([prefix, isTree, worker]);
   return html`
-    <div class="wide browser ${selected ? "has-key" : ""}">
+    <div class="wide browser ${selected ? "has-key" : ""}" onClick=${() => (hasNavigated.current = true)}>
       <${Card} title="Keys" name="keys" aside=${html`<${Path} database=${database} parts=${parts} here=${here} />`}>
         <${Filters} prefix=${prefix} used=${used} workers=${workers} worker=${worker} isTree=${isTree} here=${here} />
         ${rights.reads.length > 1 && !rights.reads.includes("") && html`<p class="hint">Your prefixes:
           ${rights.reads.map((granted) => html` <a href=${here({ prefix: granted })}><code><${Text} text=${granted} /></code></a>`)}
         </p>`}
         ${worker && html`<p class="hint">Keys in the replicas on ${worker}.</p>`}
-        <${Listing} key=${identity} prefix=${prefix} isTree=${isTree} worker=${worker} selected=${selected} changes=${changes} hrefOf=${here}
+        <${Listing} key=${identity} prefix=${prefix} isTree=${isTree} worker=${worker} selected=${selected} changes=${changes} takesFocus=${hasNavigated.current} hrefOf=${here}
           omitted=${database + (isTree ? parts.join("") : "")} hidden=${used.length > 0 ? [DATABASES, database] : []} />
         ${!worker && html`<${PrefixActions} key=${`+${identity}`} prefix=${prefix} onChanged=${onChanged}
           mayDelete=${prefix !== database && covers(rights.writes, prefix)} />`}
@@ -96,7 +105,7 @@ function Filters({ prefix, used, workers, worker, isTree, here }) {
   const latest = useRef(here);
   latest.current = here;
   useEffect(() => {
-    const timer = typed !== null && typed !== inUrl ? setTimeout(() => location.replace(latest.current({ prefix: database + typed })), TYPING_MILLIS) : 0;
+    const timer = typed !== null && typed !== inUrl ? setTimeout(() => location.replace(latest.current({ prefix: inDatabase(database, typed) })), TYPING_MILLIS) : 0;
     return () => clearTimeout(timer);
   }, [typed]);
   const go = (/** @type {Record<string, Key>} */ changed) => location.assign(here(changed));
@@ -127,7 +136,7 @@ function Filters({ prefix, used, workers, worker, isTree, here }) {
 function OpenKey({ database, here }) {
   const submit = (/** @type {Event & { target: HTMLFormElement }} */ event) => {
     event.preventDefault();
-    location.assign(here({ key: database + new FormData(event.target).get("key") }));
+    location.assign(here({ key: inDatabase(database, String(new FormData(event.target).get("key"))) }));
   };
   return html`<${Card} title="Open or create a key">
     <form class="row" onSubmit=${submit}>

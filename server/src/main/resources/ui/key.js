@@ -1,6 +1,6 @@
 /** One key of the Data view: its current version, and the actions on it. */
 
-import { html, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { html, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import { nameOf, previewOf, readIfPresent, remove } from "./api.js";
 import { bytesOf } from "./bytes.js";
 import { Editor } from "./editor.js";
@@ -25,6 +25,7 @@ export function KeyPanel({ name, mayWrite, closeHref, onChanged }) {
   const [action, setAction] = useState(/** @type {{ kind: "edit" | "delete", base: Version | null } | null} */ (null));
   const [state, run] = useRequest();
   const heading = useRef(null);
+  useEffect(() => void heading.current.scrollIntoView({ block: "nearest" }), []);
   const bytes = useMemo(() => version && !version.collection && bytesOf(version), [version?.revision]);
   const begin = (/** @type {string} */ kind) => {
     run(async () => "");

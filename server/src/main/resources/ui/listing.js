@@ -1,6 +1,6 @@
 /** The keys with a prefix, one page at a time. Keys that share their next part are one row, like a directory. */
 
-import { html, useState } from "./vendor/htm-preact-standalone.js";
+import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import { keysOf, list, nameOf } from "./api.js";
 import { byteSize, counted } from "./format.js";
 import { onListKeys, Table, Text, TimeLeft } from "./parts.js";
@@ -21,10 +21,10 @@ const MAX_PAGES_BACK = 1_000;
 
 /**
  * @param {{ prefix: Key, isTree: boolean, worker: string, omitted: string, hidden: string[], selected: Key, changes: number,
- *   hrefOf: (changes: { prefix?: Key, key?: Key }) => string }} properties
+ *   takesFocus: boolean, hrefOf: (changes: { prefix?: Key, key?: Key }) => string }} properties
  *   `omitted` is cut from the start of each name, and the `hidden` keys and prefixes get no row
  */
-export function Listing({ prefix, isTree, worker, omitted, hidden, selected, changes, hrefOf }) {
+export function Listing({ prefix, isTree, worker, omitted, hidden, selected, changes, takesFocus, hrefOf }) {
   const [trail, setTrail] = useState([{ cursor: "", before: 0 }]);
   const { cursor, before } = trail[trail.length - 1];
   /** @type {import("./poll.js").Polled<Page>} */
@@ -38,6 +38,13 @@ export function Listing({ prefix, isTree, worker, omitted, hidden, selected, cha
   const isShown = (/** @type {Key} */ key) => !hidden.includes(nameOf(key));
   const [groups, items] = [page?.prefixes?.filter(isShown) ?? [], page?.items.filter(({ key }) => isShown(key)) ?? []];
   const rows = groups.length + items.length;
+  const table = useRef(null);
+  // Opening a prefix removes the link that had the focus.
+  useEffect(() => {
+    if (takesFocus && document.activeElement === document.body) {
+      table.current?.querySelector(".key").focus({ preventScroll: true });
+    }
+  }, [rows > 0]);
   const link = (/** @type {Key} */ key, /** @type {string} */ href, /** @type {number} */ at) => html`<th scope="row">
     <a class="key" href=${href} tabindex=${at === 0 ? 0 : -1}>
       <${Text} text=${(typeof key === "string" && key.slice(omitted.length)) || nameOf(key)} />
@@ -47,7 +54,7 @@ export function Listing({ prefix, isTree, worker, omitted, hidden, selected, cha
   return html`
     <${PollStatus} polled=${polled} />
     ${page && rows === 0 && html`<p class="empty">${prefix ? "No keys have this prefix." : "There are no keys yet."}</p>`}
-    ${rows > 0 && html`<div class="keylist" onKeyDown=${onListKeys}>
+    ${rows > 0 && html`<div class="keylist" ref=${table} onKeyDown=${onListKeys}>
       <${Table} label="Matching keys; use the arrow keys to navigate" columns=${worker ? ["Name"] : ["Name", "Type", "Size", "TTL"]}>
         ${groups.map((group, at) => html`<tr key=${`+${nameOf(group)}`} class="group">
           ${link(group, hrefOf({ prefix: group }), at)}<td class="muted" colspan="3">prefix</td>

@@ -1,6 +1,5 @@
 package io.quorate.core.activity;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,7 +11,7 @@ import java.util.Map;
 final class FrequentItems<T> {
     static final int MAX_ITEMS = 256;
 
-    private final Map<T, Long> counts = new HashMap<>();
+    private final Map<T, Long> counts = new LinkedHashMap<>();
 
     void add(T item, long weight) {
         counts.merge(item, weight, Long::sum);
@@ -26,7 +25,7 @@ final class FrequentItems<T> {
 
     /** Returns the highest rates of two consecutive streams that together took this long, highest first. */
     static <T> Map<T, Double> rates(FrequentItems<T> one, FrequentItems<T> other, double seconds, int limit) {
-        Map<T, Long> sums = new HashMap<>(one.counts);
+        Map<T, Long> sums = new LinkedHashMap<>(one.counts);
         other.counts.forEach((item, count) -> sums.merge(item, count, Long::sum));
         Map<T, Double> rates = new LinkedHashMap<>();
         sums.entrySet().stream()

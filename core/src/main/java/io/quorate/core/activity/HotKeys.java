@@ -6,7 +6,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Estimates the request rates of the busiest keys over the last 10 to 20 seconds.
@@ -29,7 +29,7 @@ public final class HotKeys {
         }
     }
 
-    private final RandomGenerator random;
+    private final IntUnaryOperator randomBelow;
     private Window previous;
     private Window current;
     private int samples;
@@ -38,8 +38,9 @@ public final class HotKeys {
     /** The number of commands to skip before the next sample. */
     private int skipped;
 
-    public HotKeys(RandomGenerator random, long nowNanos) {
-        this.random = random;
+    /** @param randomBelow returns a random number from 0 up to, but excluding, its argument */
+    public HotKeys(IntUnaryOperator randomBelow, long nowNanos) {
+        this.randomBelow = randomBelow;
         this.previous = new Window(nowNanos);
         this.current = new Window(nowNanos);
     }
@@ -64,7 +65,7 @@ public final class HotKeys {
                 stride *= 2;
             }
             // A fixed distance could fall into step with a periodic load.
-            skipped += 1 + random.nextInt(2 * stride - 1);
+            skipped += 1 + randomBelow.applyAsInt(2 * stride - 1);
         }
         skipped -= commands;
     }

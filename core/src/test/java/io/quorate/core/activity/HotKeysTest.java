@@ -31,7 +31,7 @@ final class HotKeysTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void aKeyWithATenthOfAPeriodicLoadStandsOutAmongUniqueKeys(long seed) {
-        HotKeys hotKeys = new HotKeys(new Random(seed), 0);
+        HotKeys hotKeys = new HotKeys(new Random(seed)::nextInt, 0);
         for (int i = 0; i < 200_000; i++) {
             hotKeys.count(read(i % 10 == 3 ? HOT : Bytes.utf8("cold" + i)), PARTITIONS);
         }
@@ -45,7 +45,7 @@ final class HotKeysTest {
 
     @Test
     void aLightLoadIsCountedExactlyAndForgottenAfterTwoWindows() {
-        HotKeys hotKeys = new HotKeys(new Random(1), 0);
+        HotKeys hotKeys = new HotKeys(new Random(1)::nextInt, 0);
         Unit get = Unit.of(new Arguments(List.of(Bytes.utf8("GET"), HOT)));
         var pipeline = new RunRequest(
                 7,

@@ -41,7 +41,7 @@ final class WorkerActivity {
         this.imminentExpiry = imminentExpiry;
         this.diskBytes = dataDirectory.toFile().getTotalSpace();
         this.incarnation = incarnation;
-        this.hotKeys = new HotKeys(new SplittableRandom(), loop.now().monotonicNanos());
+        this.hotKeys = new HotKeys(new SplittableRandom()::nextInt, loop.now().monotonicNanos());
     }
 
     /** Returns hooks that also count the traffic. */
