@@ -26,8 +26,8 @@ final class PageBrowser implements AutoCloseable {
             "--disable-sync",
             "--no-first-run");
 
-    /** Playwright's default of 5 s is less than a page needs to load on a busy machine. */
-    private static final double ASSERTION_TIMEOUT_MILLIS = 60_000;
+    /** Playwright's default of 5 s is less than a page needs to load, or to refresh, on a busy machine. */
+    private static final double ASSERTION_TIMEOUT_MILLIS = 90_000;
 
     private final Playwright playwright =
             Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));

@@ -237,16 +237,57 @@ class WebPageIT {
                 .body()
                 .replace("\"healthy\",\"\"", "\"stuck\",\"an election needs w2\"");
         try (Page page = browser.blank()) {
-            page.route(
-                    "**/ui/api/cluster",
-                    route -> route.fulfill(new Route.FulfillOptions()
-                            .setContentType("application/json")
-                            .setBody(stuck)));
+            respond(page, "**/ui/api/cluster", stuck);
             page.navigate(cluster.address("c1") + "/");
             assertThat(page.getByLabel("Health")).containsText("partitions are not writable. an election needs w2");
             PageBrowser.go(page, "Cluster");
             assertThat(PageBrowser.card(page, "Replication"))
                     .containsText(Pattern.compile("Partitions \\d+, [\\d, ]+ and \\d+ more: an election needs w2"));
+        }
+    }
+
+    private static void respond(Page page, String url, String json) {
+        page.route(
+                url,
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setContentType("application/json")
+                        .setBody(json)));
+    }
+
+    @Test
+    void theOverviewAndTheClusterViewShowWhatNeedsAttention() {
+        String overview = """
+            {"nowMillis":0,"intervalMillis":5000,"points":[],"level":3,"diskLow":["w2"],
+             "workers":{"w1":{"ageMillis":0,"sample":{"storedBytes":0,"ledBytes":0,"logBytes":0,"freeBytes":5,"totalBytes":100,
+               "certificateEndMillis":1,"redis":{}}}},
+             "releases":{"c1":{"version":"0.3.0","level":4},"w1":{"version":"0.2.0","level":3}},
+             "maintenance":{"draining":["w4"],"drained":[],"warnings":[],"awaitsSalvage":false}}""";
+        try (Page page = browser.blank()) {
+            respond(page, "**/ui/api/overview", overview);
+            respond(
+                    page,
+                    "**/ui/api/cluster",
+                    cluster.get("c1", "/ui/api/cluster")
+                            .body()
+                            .replace("\"zone\":\"\"", "\"zone\":\"eu/a\"")
+                            .replaceFirst("\"clockSkewMillis\":-?\\d+", "\"clockSkewMillis\":2500"));
+            respond(page, "**/admin/plan*", """
+                {"partitions":64,"bytes":2048,"millis":9000,"steps":[{"writes":"wait-for-copy","lacking":0}]}""");
+            page.navigate(cluster.address("c1") + "/");
+            assertThat(page.getByLabel("Health").getByRole(AriaRole.LISTITEM)).containsText(new String[] {
+                "Disk full: w2",
+                "Clock skew: w1 (2.5 s)",
+                "Disk over 90 % full: w1",
+                "Certificate about to expire: w1",
+                "An upgrade is in progress: 1 node on 0.2.0, 1 node on 0.3.0",
+                "Draining: w4"
+            });
+
+            PageBrowser.go(page, "Cluster");
+            assertThat(PageBrowser.card(page, "Drains")).containsText("w4: 1 partition and 2 KiB left, about 9 s.");
+            assertThat(PageBrowser.card(page, "Regions and zones")
+                            .getByText("1 of 64 partitions wait until a replica is copied."))
+                    .hasCount(2);
         }
     }
 

@@ -169,8 +169,9 @@ class WebPageKeysIT {
             link(card(page, "Keys"), "mail").click();
             Locator read = card(page, "Key");
             assertThat(read.getByRole(AriaRole.CELL)).hasCount(25);
-            redis.rpush("queue/mail", "late");
             button(read, "Next").click();
+            assertThat(read).containsText("Elements 26 to 30");
+            redis.rpush("queue/mail", "late");
             assertThat(read).containsText("Elements 26 to 31");
             assertThat(read).containsText("The collection has changed");
             assertThat(read.getByRole(AriaRole.CELL).first()).hasText("<b>job 25");

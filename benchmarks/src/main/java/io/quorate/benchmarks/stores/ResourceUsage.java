@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.stores;
 
-import java.time.Duration;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.cli.Pause;
+import java.time.Duration;
 import java.util.List;
 
 /**
