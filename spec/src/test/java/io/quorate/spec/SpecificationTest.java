@@ -33,29 +33,9 @@ class SpecificationTest {
     /** The losses of {@code Healing.tla}, in the order of the README's columns. */
     private static final List<String> LOSSES = List.of("a", "b", "c", "a, b", "a, c", "b, c");
 
-    /** The models with more than 9,000 states. */
-    private static final Set<String> LARGE = Set.of(
-            "W1",
-            "W2",
-            "W3",
-            "Moves",
-            "Losses",
-            "SlowDisks",
-            "HealingW1",
-            "HealingW2",
-            "HealingW3",
-            "LeaseW2",
-            "LeaseW3",
-            "WithoutAckOfTerm",
-            "WithoutHigherTermEndsOlder",
-            "WithoutElectInCurrentTerm",
-            "WithoutBarrierFirst",
-            "WithoutDropUnneeded",
-            "WithoutLeaderIsMember",
-            "LeaseWithoutFenceWaits",
-            "LeaseWithoutGrantFromSending",
-            "LeaseWithoutPromiseCoversDrift",
-            "LeaseWithoutPromiseSurvives");
+    /** The models that CI checks. The others are long tests, because a result changes only with the specification. */
+    private static final Set<String> SAMPLE =
+            Set.of("LeaseReads", "WithoutAckAfterSync", "WithoutFenceQuorum", "WithoutLeaderDiskCounts");
 
     private static final ExecutorService PROCESSORS =
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -64,16 +44,16 @@ class SpecificationTest {
     private final List<Model> models = Model.all(SPECIFICATIONS.resolve("models"));
 
     @TestFactory
-    Stream<DynamicTest> smallModels() {
+    Stream<DynamicTest> sampleModels() {
         return checked(
-                models.stream().filter(model -> !LARGE.contains(model.name())).toList());
+                models.stream().filter(model -> SAMPLE.contains(model.name())).toList());
     }
 
     @TestFactory
     @Tag("long")
-    Stream<DynamicTest> largeModels() {
+    Stream<DynamicTest> otherModels() {
         return checked(
-                models.stream().filter(model -> LARGE.contains(model.name())).toList());
+                models.stream().filter(model -> !SAMPLE.contains(model.name())).toList());
     }
 
     /** Checks the models in parallel, one per processor. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -83,6 +84,7 @@ class QuorumIT {
     }
 
     @Test
+    @Tag("long")
     void with_a_write_quorum_of_one_a_lost_follower_is_replaced_while_writes_continue() throws IOException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("one", "--partitions", "1", "--write-quorum", "1")) {
             JsonNode partition = cluster.partitions().path("partitions").path(0);
