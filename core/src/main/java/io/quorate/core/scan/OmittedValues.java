@@ -1,6 +1,7 @@
 package io.quorate.core.scan;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Record;
 import io.quorate.api.Value;
 import java.util.Optional;
 
@@ -8,8 +9,13 @@ import java.util.Optional;
 public final class OmittedValues {
     private OmittedValues() {}
 
-    public static Value of(Value value) {
-        return new Value(Bytes.utf8(Integer.toString(value.bytes().length())), "", value.form());
+    /** Returns the record as a scan of keys reports it. */
+    public static Record of(Record record) {
+        Value size = new Value(
+                Bytes.utf8(Integer.toString(record.value().bytes().length())),
+                "",
+                record.value().form());
+        return new Record(size, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
     }
 
     /** Returns the size in bytes of the value that was omitted; empty for a collection, or if it is unknown. */

@@ -183,12 +183,7 @@ final class ScanCalls {
                 || CollectionType.of(record.value()).isPresent()) {
             return StoredCollection.summarize(record);
         }
-        return new Record(
-                OmittedValues.of(record.value()),
-                record.revision(),
-                record.modifiedMillis(),
-                record.expiresMillis(),
-                "");
+        return OmittedValues.of(record);
     }
 
     void check(long graceNanos) {

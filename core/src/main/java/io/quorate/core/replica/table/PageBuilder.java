@@ -64,7 +64,7 @@ final class PageBuilder {
             if (request.detail() != ScanDetail.COUNT) {
                 boolean omitsValue = request.detail() == ScanDetail.KEYS
                         && CollectionType.of(record.value()).isEmpty();
-                add(key, omitsValue ? withoutValue(record) : StoredCollection.summarize(record));
+                add(key, omitsValue ? OmittedValues.of(record) : StoredCollection.summarize(record));
             }
         }
     }
@@ -77,15 +77,6 @@ final class PageBuilder {
     /** Returns an upper estimate of the record's size in a response. */
     private static long bytes(Bytes key, Record record) {
         return key.length() + record.bytes() + RECORD_BYTES;
-    }
-
-    private static Record withoutValue(Record record) {
-        return new Record(
-                OmittedValues.of(record.value()),
-                record.revision(),
-                record.modifiedMillis(),
-                record.expiresMillis(),
-                "");
     }
 
     ScannedPage build(Optional<Bytes> next) {
