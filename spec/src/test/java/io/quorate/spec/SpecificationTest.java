@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * TLC finds no error in the protocol, and finds a lost write or a stale read when a rule is disabled.
+ * TLC finds no error in the protocol, and finds one whenever a rule is disabled.
  *
  * <p>The tables in the README match TLC's results.
  */
@@ -34,8 +34,14 @@ class SpecificationTest {
     private static final List<String> LOSSES = List.of("a", "b", "c", "a, b", "a, c", "b, c");
 
     /** The models that CI checks. The others are long tests, because a result changes only with the specification. */
-    private static final Set<String> SAMPLE =
-            Set.of("LeaseReads", "WithoutAckAfterSync", "WithoutFenceQuorum", "WithoutLeaderDiskCounts");
+    private static final Set<String> SAMPLE = Set.of(
+            "LeaseReads",
+            "WithoutAckAfterSync",
+            "WithoutFenceQuorum",
+            "WithoutLeaderDiskCounts",
+            "TxnBasic",
+            "TxnWithoutExactRevision",
+            "TxnWithoutCutOfNewestTerm");
 
     private static final ExecutorService PROCESSORS =
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -112,6 +118,7 @@ class SpecificationTest {
     void everyRuleIsDisabledByOneModel() throws IOException {
         List<String> rules = new ArrayList<>(Model.rules(SPECIFICATIONS.resolve("Replication.tla")));
         rules.addAll(Model.rules(SPECIFICATIONS.resolve("Lease.tla")));
+        rules.addAll(Model.rules(SPECIFICATIONS.resolve("Transactions.tla")));
         assertThat(models.stream().flatMap(model -> model.broken().stream()))
                 .containsExactlyInAnyOrderElementsOf(rules);
     }
