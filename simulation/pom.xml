@@ -12,7 +12,8 @@
   <name>Quorate simulation</name>
 
   <properties>
-    <quorate.test.flags>-XX:+TieredCompilation</quorate.test.flags>
+    <!-- With the default inlining, the compiler takes a third of the CPU time. -->
+    <quorate.test.flags>-XX:MaxInlineLevel=9 -XX:InlineSmallCode=600 -XX:FreqInlineSize=50</quorate.test.flags>
   </properties>
 
   <dependencies>

@@ -8,4 +8,6 @@ module quorate.client {
     requires static org.jspecify;
 
     exports io.quorate.client;
+    exports io.quorate.client.lock;
+    exports io.quorate.client.transaction;
 }

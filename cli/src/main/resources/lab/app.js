@@ -3,7 +3,7 @@
 import { html, render, useMemo, useState } from "/ui/vendor/htm-preact-standalone.js";
 import { availabilityAt } from "./availability.js";
 import { Chapter, LeaveLesson, NewStop } from "./dialogs.js";
-import { countUpTo, during, seconds } from "./film.js";
+import { countUpTo, during, SECOND_PARTITION, seconds } from "./film.js";
 import { Guide } from "./guide.js";
 import { Menu, running } from "./menu.js";
 import { ask, calm, Player } from "./player.js";
@@ -14,6 +14,7 @@ import { breachAt, Evidence, lossAt, Verdict } from "./verdict.js";
 const OWN_RUN = "clicks=0.write.w1";
 const SPEEDS = [["Auto", 0], ["1/1000", 0.001], ["1/200", 0.005], ["1/100", 0.01], ["1/10", 0.1], ["Real", 1], ["10×", 10]];
 const SENTENCES = 3;
+const PARTITIONS = ["Partition of a", "Partition of z"];
 const SIMPLE = "A simple store";
 
 /** The rules whose absence the clicks of this page can show. A link may name any other plant. */
@@ -36,7 +37,7 @@ function App({ player }) {
   }, []);
   const { run, pace } = player;
   const time = calm.matches && player.moves ? pace.marks[countUpTo(pace.marks, player.time) - 1].at : player.time;
-  const titles = ["Quorate", run?.detail.revealedAt > 0 ? SIMPLE : (RIVALS[run?.beside] ?? run?.beside)];
+  const titles = run?.beside === SECOND_PARTITION ? PARTITIONS : ["Quorate", run?.detail.revealedAt > 0 ? SIMPLE : (RIVALS[run?.beside] ?? run?.beside)];
   const isAlone = time < run?.detail.revealedAt;
   const inFront = isAlone ? 1 : front % run?.films.length;
   return html`
@@ -47,7 +48,7 @@ function App({ player }) {
       ${run && html`
         <${Guide} key=${player.lesson?.name} player=${player} />
         <${Controls} player=${player} />
-        <${Legend} hidden=${run.detail.hidden} isAlone=${isAlone} />
+        <${Legend} hidden=${run.detail.hidden} isAlone=${isAlone} hasTransactions=${run.beside === SECOND_PARTITION} />
         <div class="tabs">${run.films.map((film, side) => !isAlone && html`
           <button aria-pressed=${side === inFront} class=${breachAt(film, time) ? "wrong" : ""} onClick=${() => setFront(side)}>
             ${breachAt(film, time) ? "✗" : "✓"} ${titles[side]}
@@ -129,6 +130,10 @@ function Pane({ player, film, side, time, open }) {
 function Title({ player, side }) {
   const { beside } = player.run;
   const wrong = player.about.plants[beside];
+  if (beside === SECOND_PARTITION) {
+    const hint = side === 0 ? "Its leader coordinates the transactions" : "The same four workers, with a second log";
+    return html`<div class="title"><h2>${PARTITIONS[side]}</h2><p class="hint">${hint}</p></div>`;
+  }
   if (side === 0) {
     return html`<div class="title"><h2>Quorate</h2><p class="hint">The production code, on simulated machines</p></div>`;
   }

@@ -25,6 +25,9 @@ export function availabilityAt(film, time) {
   }
   const leaders = running.filter(({ copy }) => copy.role === "leader");
   const leader = leaders.find(({ id, copy }) => reachableFrom(id).filter((each) => each.copy.term === copy.term).length >= quorum);
+  if (leader?.copy.locked) {
+    return ["warn", "Calls wait:", "the key is locked"];
+  }
   if (leader) {
     return leader.diskFull ? ["warn", "Reads only:", "disk full"] : ["good", "Available", ""];
   }

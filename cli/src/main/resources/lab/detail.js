@@ -1,11 +1,13 @@
 /** Removes from a lesson's recordings the concepts that the lesson does not need. */
 
+import { SECOND_PARTITION } from "./film.js";
+
 /**
  * @typedef {{ at: number, scene: any }} Frame
  * @typedef {{ at: number, from: string, to: string, label: string, routine: boolean }} Flight
  * @typedef {{ at: number, who: string, text: string, rule: string }} Remark
  * @typedef {{ workers: Record<string, Frame[]>, flights: Flight[], remarks: Remark[] }} Film
- * @typedef {{ films: Film[], detail: { hidden: string[], revealedAt: number } }} Run
+ * @typedef {{ beside: string, films: Film[], detail: { hidden: string[], revealedAt: number } }} Run
  */
 
 /** @type {Record<string, RegExp>} what a message or a remark says if it is about a concept */
@@ -44,5 +46,9 @@ function simplifiedFilm(film, hidden, from) {
 /** @param {Run} run */
 export function simplified(run) {
   const { hidden, revealedAt } = run.detail;
-  return { ...run, films: run.films.map((film, side) => simplifiedFilm(film, hidden, side === 0 && revealedAt > 0 ? revealedAt : -Infinity)) };
+  const films = run.films.map((film, side) => ({
+    ...simplifiedFilm(film, hidden, side === 0 && revealedAt > 0 ? revealedAt : -Infinity),
+    key: side > 0 && run.beside === SECOND_PARTITION ? "z" : "a",
+  }));
+  return { ...run, films };
 }

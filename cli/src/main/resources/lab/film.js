@@ -2,6 +2,8 @@
 
 export const CLIENT = "client";
 export const CONTROLLER = "c1";
+/** What stands beside Quorate when both sides are partitions of one cluster. */
+export const SECOND_PARTITION = "second-partition";
 /** The end of what does not end. */
 export const NEVER = 1e9;
 

@@ -4,7 +4,7 @@ import { html, useLayoutEffect, useRef, useState } from "/ui/vendor/htm-preact-s
 import { countUpTo } from "./film.js";
 
 const REPLAY = "This is one partition at the end of a “quorate simulate” run. Step back or drag the timeline to see how it got there.";
-const INVITATION = "Click a worker, a link or the client. Each action applies to both stores. Try this: kill w1, write, start w1 again, and press “Read all”.";
+const INVITATION = "Click a worker, a link or the client. Each action applies to both sides. Try this: kill w1, write, start w1 again, and press “Read all”.";
 
 export function Guide({ player }) {
   const [guesses, setGuesses] = useState({});

@@ -2,7 +2,7 @@
 
 import { html } from "/ui/vendor/htm-preact-standalone.js";
 import { Dialog } from "./dialogs.js";
-import { CLIENT, CONTROLLER, nameOf, sceneAt } from "./film.js";
+import { CLIENT, CONTROLLER, nameOf, sceneAt, SECOND_PARTITION } from "./film.js";
 
 /** The workers that a client would turn to; all of them if none runs. */
 export function running(film, time) {
@@ -24,6 +24,7 @@ function groupsOf({ run, time, clicks }, id, other) {
   const { cut, slow, up } = sceneAt(film.cluster, time);
   const troubled = [...cut, ...slow].some((line) => line.includes(id) && line.includes(other ?? id));
   const of = (worker, group) => group.map((item) => item && [item[0], `${item[1]}.${worker}`]);
+  const hasZ = run.beside === SECOND_PARTITION;
   if (other) {
     const oneWay = (from, to) => [`Cut ${nameOf(from)} → ${nameOf(to)}`, `cut-one-way.${from}.${to}`];
     return [of(`${id}.${other}`, [troubled && ["Repair", "mend"], ["Cut both ways", "cut"], ["Slow down", "slow"]]), [oneWay(id, other), oneWay(other, id)]];
@@ -31,7 +32,7 @@ function groupsOf({ run, time, clicks }, id, other) {
   if (id === CLIENT) {
     const byItself = clicks.findLast((click) => click.includes(".by-"))?.endsWith("itself");
     return [
-      of(running(film, time)[0], [["Write", "write"], ["Read", "read"], ["Add 100", "add"], ["Watch", "watch"]]),
+      of(running(film, time)[0], [["Write", "write"], ["Read", "read"], hasZ && ["Read z", "read-z"], ["Add 100", "add"], ["Watch", "watch"]]),
       [byItself ? ["Stop writing and reading", "by-hand"] : ["Keep writing and reading", "by-itself"]],
     ];
   }
@@ -51,6 +52,6 @@ function groupsOf({ run, time, clicks }, id, other) {
       hasBackup ? ["Restore backup", "old-disk"] : ["Back up the disk", "copy-disk"],
     ],
     lines,
-    [["Write here", "write"], ["Read here", "read"], ["Add 100 here", "add"], ["Watch here", "watch"]],
+    [["Write here", "write"], ["Read here", "read"], hasZ && ["Read z here", "read-z"], ["Add 100 here", "add"], ["Watch here", "watch"]],
   ].map((group) => of(id, group));
 }

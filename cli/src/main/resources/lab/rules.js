@@ -48,6 +48,18 @@ export const RULES = {
     explanation: "A worker deletes its replica only once the new group of replicas has taken over, so that no election can need it again.",
     raft: "A removed server may shut down once the new configuration is committed.",
   },
+  Prepare: {
+    explanation: "In the first phase of a transaction, each other partition locks its keys. The lock goes through the log like a write, so a new leader still has it.",
+    raft: "None. This is the prepare phase of two-phase commit, which runs on top of replicated logs.",
+  },
+  Resolve: {
+    explanation: "A transaction takes effect when the coordinator's decision is committed in its own log. In the second phase, the other partitions apply their changes and unlock their keys. A new coordinator repeats this phase.",
+    raft: "None. This is the commit phase of two-phase commit.",
+  },
+  Abort: {
+    explanation: "A partition never gives up a lock by itself, because the transaction may have committed. It asks the coordinator. If that has no decision in its log and is not working on one, there will never be one.",
+    raft: "None. In two-phase commit, this is called presumed abort.",
+  },
   Register: {
     explanation: "After each start, a worker checks in with the controller, which remembers how far its disk had got. A disk that has gone back in time has forgotten its promises, so it must not take part in an election.",
     raft: "None. Raft assumes that stable storage never loses what it has written.",

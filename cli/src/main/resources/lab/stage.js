@@ -90,6 +90,7 @@ function Worker({ id, film, time, cluster, box, node }) {
       state === "paused" && `paused, ${waiting} queued`,
       scene.diskFull && "disk full",
       scene.diskSlow && "disk slow",
+      copy.locked && `${film.key} is locked`,
       copy.holdsBack && "awaits lease expiry",
       leads && last && !last.committed && `acks: ${copy.acks}\u00a0of\u00a0${cluster.members.length}`,
       lease > 0 && (lease === NEVER ? "needs no lease" : `lease ${lease}\u00a0ms`),
@@ -103,7 +104,7 @@ function Worker({ id, film, time, cluster, box, node }) {
         ${copy.term === 0 && copy.value && html`<span class="slot file committed">a=${copy.value}</span>`}
         ${copy.log.map((slot) => html`<${Slot} ...${slot} showsTerms=${showsTerms} />`)}
       </span>
-      <span class="strip">${copy.term > 0 && copy.value && html`<b class="holds">a=${copy.value}</b> `}<span class="notes">${notes.join(", ")}</span></span>
+      <span class="strip">${copy.term > 0 && copy.value && html`<b class="holds">${film.key}=${copy.value}</b> `}<span class="notes">${notes.join(", ")}</span></span>
       ${lease > 0 && lease < NEVER && html`<i class="lease" style=${{ width: `${Math.min(100, (100 * lease) / LEASE_MILLIS)}%` }}></i>`}
     </button>`;
   }, [scene, lease, waiting, cluster]);
@@ -155,12 +156,15 @@ function Flight({ flight, time, layout }) {
   </span>`;
 }
 
-export function Legend({ hidden, isAlone }) {
+export function Legend({ hidden, isAlone, hasTransactions }) {
   return html`<ul class="legend hint">
     ${!isAlone && html`
       <li><span class="slot unsynced">a=1</span> log entry in memory</li>
       <li><span class="slot">a=1</span> on disk</li>
       <li><span class="slot committed">a=1</span> committed</li>`}
+    ${hasTransactions && html`
+      <li><span class="slot">a=1 ✓</span> with the decision to commit</li>
+      <li><span class="slot">end</span> lock or decision removed</li>`}
     ${!hidden.includes("terms") && html`<li><span class="slot">⚑2</span> barrier of term 2</li>`}
     ${!hidden.includes("controller") && html`<li><span class="flight routine"></span> routine message</li>`}
     ${!hidden.includes("leases") && html`<li><i class="lease"></i> lease</li>`}

@@ -1,8 +1,9 @@
-/** The Activity view: the hottest keys and partitions, and the slowest recent requests. */
+/** The Activity view: the hottest keys and partitions, the slowest recent requests, and transactions. */
 
 import { html } from "./vendor/htm-preact-standalone.js";
 import { nameOf } from "./api.js";
 import { clockTime, latency, rounded } from "./format.js";
+import { useOverview } from "./overview.js";
 import { Card, Table, Text } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
 import { hrefOf, keyHref } from "./route.js";
@@ -43,8 +44,29 @@ export function ActivityView() {
           : html`<${Table} label="Slowest requests" columns=${["Request", "Took", "Where the time went", "Sent to", "Partition", "Ended"]}>
             ${slowest.map((slow) => html`<${SlowRow} slow=${slow} longest=${microsOf(slowest[0])} />`)}
           <//>`}
-      <//>`}
+      <//>
+      <${Transactions} />`}
   </div>`;
+}
+
+const TRANSACTION_COLUMNS = ["Worker", "Open", "Locked keys", "Waiting requests", "Oldest", "Completed", "Aborted", "Conflicts"];
+
+function Transactions() {
+  const overview = useOverview().value;
+  const hint = html`<p class="hint">Across partitions. The last three count since the worker started</p>`;
+  return html`<${Card} title="Transactions" name="transactions" aside=${hint}>
+    <${Table} label="Transactions" columns=${TRANSACTION_COLUMNS}>
+      ${Object.entries(overview?.workers ?? {}).map(([id, { ageMillis, sample: { transactions: counts } }]) => {
+        const isCurrent = ageMillis < 2 * (overview?.intervalMillis ?? 0);
+        const oldest = counts.oldestMillis > 0 ? latency(1000 * counts.oldestMillis) : "–";
+        const cells = [counts.open, counts.lockedKeys, counts.waiting, oldest, counts.completed, counts.aborted, counts.conflicts];
+        return html`<tr key=${id}>
+          <th scope="row">${id}</th>
+          ${cells.map((cell) => html`<td class="nowrap numbers">${isCurrent ? cell.toLocaleString() : "–"}</td>`)}
+        </tr>`;
+      })}
+    <//>
+  <//>`;
 }
 
 /** @param {{ of: { key?: string, keyBase64?: string } }} properties */

@@ -6,6 +6,7 @@ import { span } from "./parts.js";
 
 /** A backup normally lags by a few seconds. */
 const MAX_BACKUP_LAG_MILLIS = 60_000;
+const MAX_INTENT_MILLIS = 5_000;
 export const DISK_WARNING_SHARE = 0.9;
 const MAX_NAMED = 5;
 
@@ -63,11 +64,12 @@ export const diskShare = ({ freeBytes, totalBytes }) => (freeBytes < 0 || totalB
  * @param {string} controller the active one
  * @returns {Advice[]}
  */
-export function nodeAdvice({ workers, diskLow, maintenance, releases, level, certificateEndMillis }, controller) {
+export function nodeAdvice({ workers, intervalMillis, diskLow, maintenance, releases, level, certificateEndMillis }, controller) {
   const samples = Object.entries(workers);
   const filling = samples.filter(([id, { sample }]) => diskShare(sample) >= DISK_WARNING_SHARE && !diskLow.includes(id));
   const expiring = [{ id: controller, end: certificateEndMillis }, ...samples.map(([id, { sample }]) => ({ id, end: sample.certificateEndMillis }))]
     .flatMap(({ id, end }) => (end ? `${id} (${dateTime(end)})` : []));
+  const locked = samples.filter(([, { ageMillis, sample }]) => ageMillis < 2 * intervalMillis && sample.transactions.oldestMillis > MAX_INTENT_MILLIS);
   const nodes = Object.entries(releases);
   const known = nodes.filter(([, { version }]) => version !== "");
   const isUpgrading = new Set(known.map(([, { version }]) => version)).size > 1 || known.some(([, node]) => node.level > level);
@@ -75,6 +77,7 @@ export function nodeAdvice({ workers, diskLow, maintenance, releases, level, cer
     ...(maintenance.awaitsSalvage ? about([controller], "bad", "Waiting for a salvage", "There is no failover until you run 'quorate salvage'.") : []),
     ...about(diskLow, "bad", "Disk full", "Writes that add data are rejected there. Free some space, or add workers."),
     ...about(filling.map(([id]) => id), "warn", `Disk over ${100 * DISK_WARNING_SHARE} % full`, "Free some space, or add workers."),
+    ...about(locked.map(([id]) => id), "warn", "Keys stay locked by a transaction", "They are released once every partition has a leader."),
     ...about(expiring, "warn", "Certificate about to expire", "Replace the certificate file; no restart is needed."),
     ...about(nodes.filter(([, { version }]) => version === "").map(([id]) => id), "warn", "Controller not responding", "Restart it, or run 'quorate controller replace'."),
     ...maintenance.warnings.map((what) => /** @type {Advice} */ ({ tone: "warn", what: "Warning:", action: what })),

@@ -20,7 +20,7 @@ export function Redis({ workers, polled }) {
     <${Table} label="Redis statistics" columns=${COLUMNS}>
       ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} stats=${statsOf(worker)} />`)}
     <//>
-    <p class="hint">In database 1, transactions and scripts can use any keys. Database 0 is sharded across all partitions.</p>
+    <p class="hint">In database 1, scripts can use any keys. Database 0 is sharded across all partitions.</p>
   <//>`;
 }
 

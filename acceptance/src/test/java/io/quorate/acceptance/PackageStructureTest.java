@@ -27,21 +27,21 @@ class PackageStructureTest {
 
     /** The layers of each package tree, lowest first. "." is the root package of the tree. */
     private static final Map<String, String> LAYERS = Map.ofEntries(
-            Map.entry("client", "json http timing protocol routing call stream"),
+            Map.entry("client", "lock transaction json http timing protocol routing call stream recipe"),
             Map.entry(
                     "core",
                     "access cluster log collection redis redis.collection redis.stream redis.transfer redis.command "
-                            + "backup scan message activity port wire watch controller.state "
+                            + "backup transaction message scan activity port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
-                            + "replica.catchup replica.lease replica.lead replica worker"),
+                            + "replica.catchup replica.lease replica.lock replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
             Map.entry("server.redis", "protocol peers pubsub execution command ."),
             Map.entry("server.peer", "frame ."),
             Map.entry("server.store", ". json rocksdb"),
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
-            Map.entry("simulation", "history machine cluster check client fault . recording lab"),
+            Map.entry("simulation", "history machine cluster check transaction client fault . recording lab"),
             Map.entry("cli.command", ". key backup admin run access"),
             Map.entry("acceptance.torture", "machine cluster client fault ."));
 

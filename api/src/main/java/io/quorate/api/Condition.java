@@ -74,6 +74,11 @@ public sealed interface Condition {
     /** The condition that always holds. */
     Condition ALWAYS = new Always();
 
+    /** Returns the condition that the key has this revision or, for {@link Revision#NONE}, does not exist. */
+    static Condition hasRevision(Revision revision) {
+        return revision.equals(Revision.NONE) ? new Absent() : new AnyOf(List.of(revision));
+    }
+
     private static void requireWithinLimit(List<Revision> revisions) {
         if (revisions.size() > MAX_REVISIONS) {
             throw new IllegalArgumentException("a condition can list at most " + MAX_REVISIONS + " revisions");

@@ -8,7 +8,7 @@ public sealed interface KeyChange {
     /** The key that changed. */
     Bytes key();
 
-    /** The log entry that made the change. */
+    /** The revision of the key's new version, or the log entry that removed the key. */
     Revision revision();
 
     /** The index of the change within its entry, from 0. */

@@ -1,5 +1,7 @@
 package io.quorate.api;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** A key's expiry policy (TTL), measured in log time. */
@@ -70,4 +72,18 @@ public sealed interface Lifetime {
 
     /** No expiry. */
     Lifetime FOREVER = new Forever();
+
+    /**
+     * Returns a TTL that starts at the write.
+     *
+     * @param timeToLive 1 ms to 100 years, truncated to milliseconds
+     */
+    static Lifetime of(Duration timeToLive) {
+        return new For(timeToLive.toMillis());
+    }
+
+    /** Returns an absolute expiry time, truncated to milliseconds. */
+    static Lifetime until(Instant time) {
+        return new Until(time.toEpochMilli());
+    }
 }

@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -47,6 +48,11 @@ public sealed interface ReadOutcome {
                     consistency,
                     applied,
                     consistency == Consistency.LINEARIZABLE ? OptionalLong.of(0) : OptionalLong.empty());
+        }
+
+        /** Returns the upper bound on the staleness; empty if it is unknown. */
+        public Optional<Duration> staleness() {
+            return stalenessMillis.stream().mapToObj(Duration::ofMillis).findFirst();
         }
     }
 }

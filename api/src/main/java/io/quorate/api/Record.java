@@ -1,5 +1,8 @@
 package io.quorate.api;
 
+import java.time.Instant;
+import java.util.Optional;
+
 /**
  * One version of a key, as stored on every replica. In responses to clients, log times are converted to wall-clock
  * times.
@@ -27,5 +30,15 @@ public record Record(Value value, Revision revision, long modifiedMillis, long e
     /** Whether the record has expired at the given log time. */
     public boolean expiredAt(long logTimeMillis) {
         return logTimeMillis >= expiresMillis;
+    }
+
+    /** Returns the time of the write. */
+    public Instant modifiedAt() {
+        return Instant.ofEpochMilli(modifiedMillis);
+    }
+
+    /** Returns the expiry time; empty without a TTL. */
+    public Optional<Instant> expiresAt() {
+        return expiresMillis == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(expiresMillis));
     }
 }

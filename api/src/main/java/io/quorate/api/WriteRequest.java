@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A write: one command, or several commands on one partition that are applied atomically.
+ * A write: one command, or several commands that are applied atomically.
  *
  * @param commands executed in order, each seeing the effects of the previous ones; 1 to {@link #MAX_COMMANDS}
  * @param name the write ID: the idempotency key or session sequence number that makes retries safe
@@ -77,7 +77,7 @@ public record WriteRequest(List<Command> commands, Optional<WriteName> name, int
         return commands.size() > 1 || command() instanceof Command.Get;
     }
 
-    /** Returns the key of the first command; all keys belong to the same partition. */
+    /** Returns the key of the first command, whose partition decides the write. */
     public Bytes key() {
         return command().key();
     }

@@ -23,6 +23,7 @@ import io.quorate.cli.command.key.DeletePrefixCommand;
 import io.quorate.cli.command.key.ExportCommand;
 import io.quorate.cli.command.key.ImportCommand;
 import io.quorate.cli.command.key.KeyCommands;
+import io.quorate.cli.command.key.LockCommand;
 import io.quorate.cli.command.key.MirrorCommand;
 import io.quorate.cli.command.key.ScanCommand;
 import io.quorate.cli.command.key.WatchCommand;
@@ -63,6 +64,7 @@ enum Subcommand {
     DEL_PREFIX(DeletePrefixCommand.class),
     BATCH(BatchCommand.class),
     WATCH(WatchCommand.class),
+    LOCK(LockCommand.class),
     EXPORT(ExportCommand.class),
     IMPORT(ImportCommand.class),
     MIRROR(MirrorCommand.class),

@@ -250,6 +250,19 @@ class MultiKeyCommandsTest {
     }
 
     @Test
+    void theOptionAtomicMakesTheFileOneTransactionWithARevisionForEachKey() throws IOException {
+        String line = "{\"op\":\"delete\",\"key\":\"a\"}\n";
+        responses(200, items("{\"revision\":\"7-41\"}", "{\"revision\":\"2-9\"}"));
+
+        assertThat(batch(line + "{\"items\":[" + line.replace("\"a", "\"b") + "]}", "--atomic"))
+                .isZero();
+        assertThat(printed.toString().lines())
+                .containsExactly("delete\ta\tapplied\t\t7-41", "delete\tb\tapplied\t\t2-9");
+        assertThat(batch(line.repeat(129), "--atomic")).isEqualTo(ExitCode.USAGE);
+        assertThat(requests).singleElement().asString().contains("\"atomic\":true");
+    }
+
+    @Test
     void itemsAreSentInBatchesUntilOneIsUnavailable() throws IOException {
         String line = "{\"op\":\"delete\",\"key\":\"a\"}\n";
         responses(200, items(IntStream.range(0, 128).mapToObj(_ -> APPLIED).toArray(String[]::new)));

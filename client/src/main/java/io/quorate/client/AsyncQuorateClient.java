@@ -2,13 +2,16 @@ package io.quorate.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.Consistency;
+import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.stream.ClientWatches;
 import io.quorate.client.stream.ListingSubscription;
 import io.quorate.client.stream.PagedListing;
+import io.quorate.client.transaction.CommitResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +23,7 @@ import java.util.concurrent.Flow;
  *
  * <pre>{@code
  * client.async()
- *         .add(Bytes.utf8("visits"), 1)
+ *         .add("visits", 1)
  *         .thenAccept(result -> show(result));
  * }</pre>
  *
@@ -54,34 +57,74 @@ public final class AsyncQuorateClient {
         return runner.callAsync(ClientCalls.read(key, options));
     }
 
-    /** As {@link QuorateClient#put}. */
+    /** As {@link #get(Bytes)}. */
+    public CompletableFuture<ReadResult> get(String key) {
+        return get(Bytes.utf8(key));
+    }
+
+    /** As {@link #get(Bytes, ReadOptions)}. */
+    public CompletableFuture<ReadResult> get(String key, ReadOptions options) {
+        return get(Bytes.utf8(key), options);
+    }
+
+    /** As {@link QuorateClient#put(Bytes, Value)}. */
     public CompletableFuture<WriteResult> put(Bytes key, Value value) {
         return write(new Command.Put(key, value));
     }
 
-    /** As {@link QuorateClient#delete}. */
+    /** Stores text unconditionally and without a TTL. */
+    public CompletableFuture<WriteResult> put(String key, String text) {
+        return put(Bytes.utf8(key), Value.json(text));
+    }
+
+    /** Stores text unconditionally, with a TTL of 1 ms to 100 years. */
+    public CompletableFuture<WriteResult> put(String key, String text, Duration timeToLive) {
+        return write(new Command.Put(Bytes.utf8(key), Value.json(text), Condition.ALWAYS, Lifetime.of(timeToLive)));
+    }
+
+    /** As {@link QuorateClient#delete(Bytes)}. */
     public CompletableFuture<WriteResult> delete(Bytes key) {
         return write(new Command.Delete(key));
     }
 
-    /** As {@link QuorateClient#add}. */
+    /** As {@link #delete(Bytes)}. */
+    public CompletableFuture<WriteResult> delete(String key) {
+        return delete(Bytes.utf8(key));
+    }
+
+    /** As {@link QuorateClient#add(Bytes, long)}. */
     public CompletableFuture<WriteResult> add(Bytes key, long amount) {
         return write(new Command.Add(key, amount));
     }
 
-    /** As {@link QuorateClient#expire}. */
+    /** As {@link #add(Bytes, long)}. */
+    public CompletableFuture<WriteResult> add(String key, long amount) {
+        return add(Bytes.utf8(key), amount);
+    }
+
+    /** As {@link QuorateClient#expire(Bytes, Duration)}. */
     public CompletableFuture<WriteResult> expire(Bytes key, Duration timeToLive) {
         return write(ClientCalls.expire(key, timeToLive));
     }
 
-    /** As {@link QuorateClient#persist}. */
+    /** As {@link #expire(Bytes, Duration)}. */
+    public CompletableFuture<WriteResult> expire(String key, Duration timeToLive) {
+        return expire(Bytes.utf8(key), timeToLive);
+    }
+
+    /** As {@link QuorateClient#persist(Bytes)}. */
     public CompletableFuture<WriteResult> persist(Bytes key) {
         return write(ClientCalls.persist(key));
     }
 
+    /** As {@link #persist(Bytes)}. */
+    public CompletableFuture<WriteResult> persist(String key) {
+        return persist(Bytes.utf8(key));
+    }
+
     /** As {@link QuorateClient#write(Command)}. */
     public CompletableFuture<WriteResult> write(Command command) {
-        return write(command, WriteOptions.usual());
+        return write(command, WriteOptions.defaults());
     }
 
     /** As {@link QuorateClient#write(Command, WriteOptions)}. */
@@ -91,7 +134,7 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#write(Command, String)}. */
     public CompletableFuture<WriteResult> write(Command command, String idempotencyKey) {
-        return write(command, WriteOptions.usual().named(idempotencyKey));
+        return write(command, WriteOptions.defaults().idempotencyKey(idempotencyKey));
     }
 
     /** As {@link QuorateClient#write(Command, WriteResult.Unknown)}. */
@@ -111,12 +154,12 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#atomicBatch(List)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands) {
-        return atomicBatch(commands, WriteOptions.usual());
+        return atomicBatch(commands, WriteOptions.defaults());
     }
 
     /** As {@link QuorateClient#atomicBatch(List, String)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands, String idempotencyKey) {
-        return atomicBatch(commands, WriteOptions.usual().named(idempotencyKey));
+        return atomicBatch(commands, WriteOptions.defaults().idempotencyKey(idempotencyKey));
     }
 
     /** As {@link QuorateClient#atomicBatch(List, WriteOptions)}. */
@@ -127,6 +170,21 @@ public final class AsyncQuorateClient {
     /** As {@link QuorateClient#atomicBatch(List, AtomicResult.Unknown)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
         return runner.callAsync(ClientCalls.atomicBatch(commands, earlier));
+    }
+
+    /** As {@link QuorateClient#commit(List)}. */
+    public CompletableFuture<CommitResult> commit(List<Command> commands) {
+        return commit(commands, WriteOptions.defaults());
+    }
+
+    /** As {@link QuorateClient#commit(List, WriteOptions)}. */
+    public CompletableFuture<CommitResult> commit(List<Command> commands, WriteOptions options) {
+        return runner.callAsync(ClientCalls.commit(commands, options));
+    }
+
+    /** As {@link QuorateClient#commit(List, CommitResult.Unknown)}. */
+    public CompletableFuture<CommitResult> commit(List<Command> commands, CommitResult.Unknown earlier) {
+        return runner.callAsync(ClientCalls.commit(commands, earlier));
     }
 
     /**
@@ -151,9 +209,14 @@ public final class AsyncQuorateClient {
         return runner.callAsync(ClientCalls.elements(key, cursor, limit));
     }
 
-    /** As {@link QuorateClient#count}. */
+    /** As {@link QuorateClient#count(Bytes)}. */
     public CompletableFuture<CountResult> count(Bytes prefix) {
         return runner.callAsync(ClientCalls.count(prefix));
+    }
+
+    /** As {@link #count(Bytes)}. */
+    public CompletableFuture<CountResult> count(String prefix) {
+        return count(Bytes.utf8(prefix));
     }
 
     /**

@@ -22,6 +22,22 @@ import java.util.OptionalLong;
  */
 public sealed interface AtomicResult {
     /**
+     * Returns this result if the batch was applied.
+     *
+     * @throws QuorateException otherwise; {@link QuorateException.OutcomeUnknown} if it may have been applied
+     */
+    default Applied orThrow() {
+        if (this instanceof ConditionFailed failed) {
+            throw QuorateException.conditionFailed("The key of item " + failed.item(), failed.current());
+        } else if (this instanceof NotApplied refused) {
+            throw new QuorateException(refused.why());
+        } else if (this instanceof Unknown unknown) {
+            throw new QuorateException.OutcomeUnknown(unknown.detail());
+        }
+        return (Applied) this;
+    }
+
+    /**
      * The batch is durable on a write quorum, and was applied exactly once.
      *
      * @param revision the revision of every key that it wrote

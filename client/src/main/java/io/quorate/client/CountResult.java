@@ -12,6 +12,18 @@ package io.quorate.client;
  * <p>Immutable and thread-safe.
  */
 public sealed interface CountResult {
+    /**
+     * Returns the number of keys.
+     *
+     * @throws QuorateException if the request failed
+     */
+    default long orThrow() {
+        if (this instanceof NotServed failed) {
+            throw new QuorateException(failed.why());
+        }
+        return ((Counted) this).count();
+    }
+
     /** The number of keys. Each partition is counted at a different point in time. */
     record Counted(long count) implements CountResult {}
 

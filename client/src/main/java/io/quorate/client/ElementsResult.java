@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Element;
 import io.quorate.api.Revision;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,6 +20,18 @@ import java.util.OptionalLong;
  * <p>Immutable and thread-safe.
  */
 public sealed interface ElementsResult {
+    /**
+     * Returns the page; empty if the key does not exist.
+     *
+     * @throws QuorateException if the request failed
+     */
+    default Optional<Page> orThrow() {
+        if (this instanceof NotServed failed) {
+            throw new QuorateException(failed.why());
+        }
+        return this instanceof Page page ? Optional.of(page) : Optional.empty();
+    }
+
     /**
      * Consecutive elements, read atomically.
      *
@@ -37,6 +50,11 @@ public sealed interface ElementsResult {
             implements ElementsResult {
         public Page {
             elements = List.copyOf(elements);
+        }
+
+        /** Returns the expiry time by the cluster's clock; empty without a TTL. */
+        public Optional<Instant> expiresAt() {
+            return expiresMillis.stream().mapToObj(Instant::ofEpochMilli).findFirst();
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The options of a listing.
  *
  * <pre>{@code
- * ListOptions users = ListOptions.of(Bytes.utf8("user/")).withValues().pageSize(100);
+ * ListOptions users = ListOptions.of("user/").withValues().pageSize(100);
  * }</pre>
  *
  * <p>Immutable and thread-safe.
@@ -33,6 +33,11 @@ public record ListOptions(Bytes prefix, int pageSize, Optional<String> from, boo
     /** Lists the keys with this prefix from the start, without values. */
     public static ListOptions of(Bytes prefix) {
         return new ListOptions(prefix, PAGE_SIZE, Optional.empty(), false);
+    }
+
+    /** As {@link #of(Bytes)}, with the prefix in UTF-8. */
+    public static ListOptions of(String prefix) {
+        return of(Bytes.utf8(prefix));
     }
 
     /** Returns a copy that includes the values. */

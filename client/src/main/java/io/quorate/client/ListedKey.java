@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -27,5 +28,10 @@ public record ListedKey(Bytes key, Optional<Value> value, Revision revision, Opt
     /** Returns the type and length of a Redis collection; empty for any other key. */
     public Optional<CollectionSummary> collection() {
         return value.flatMap(CollectionSummary::of);
+    }
+
+    /** Returns the expiry time by the cluster's clock; empty without a TTL. */
+    public Optional<Instant> expiresAt() {
+        return expiresMillis.stream().mapToObj(Instant::ofEpochMilli).findFirst();
     }
 }

@@ -17,6 +17,18 @@ import java.util.Optional;
  */
 public sealed interface PageResult {
     /**
+     * Returns the page.
+     *
+     * @throws QuorateException if the request failed
+     */
+    default Page orThrow() {
+        if (this instanceof NotServed failed) {
+            throw new QuorateException(failed.why());
+        }
+        return (Page) this;
+    }
+
+    /**
      * The next keys, in ascending byte order.
      *
      * @param items at most the page size; a page that is not the last may be shorter

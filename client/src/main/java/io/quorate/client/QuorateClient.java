@@ -12,38 +12,55 @@ import io.quorate.client.call.BulkWriter;
 import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.call.CollectionUpload;
+import io.quorate.client.lock.DistributedLock;
+import io.quorate.client.lock.Election;
+import io.quorate.client.lock.Lease;
+import io.quorate.client.recipe.LeaseQueue;
+import io.quorate.client.recipe.Transactions;
 import io.quorate.client.stream.ClientWatches;
+import io.quorate.client.transaction.CommitResult;
+import io.quorate.client.transaction.Transaction;
+import io.quorate.client.transaction.TransactionResult;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads, writes, lists and watches the keys of a cluster. The client routes each request to the leader of the key's
  * partition, and retries within its deadline whenever that is safe.
  *
  * <pre>{@code
- * try (QuorateClient client = QuorateClient.builder().address("http://127.0.0.1:8000").build()) {
- *     client.put(Bytes.utf8("greeting"), Value.json("hello"));
- *     ReadResult read = client.get(Bytes.utf8("greeting"));
+ * try (QuorateClient client = QuorateClient.connect("http://127.0.0.1:8000")) {
+ *     client.put("greeting", "hello").orThrow();
+ *     Optional<String> greeting = client.get("greeting").text();
  * }
  * }</pre>
  *
  * <p>These methods block until there is a result or the deadline expires; {@link #async} returns futures instead.
  * Expected outcomes, including failures, are returned as values such as {@link ReadResult} and {@link WriteResult}.
- * Exceptions indicate programming errors: {@link IllegalArgumentException} for an argument that the HTTP API cannot
+ * Their {@code orThrow} methods turn a failure into a {@link QuorateException}. Other exceptions indicate programming
+ * errors: {@link IllegalArgumentException} for an argument that the HTTP API cannot
  * express, and {@link IllegalStateException} for a closed client. Watches and listings, which have no single result,
  * fail with {@link WatchEndedException} and {@link ListingEndedException}. An interrupted call returns what is known so
  * far, and leaves the interrupt status set. A key must have 1 to {@value io.quorate.api.Limits#MAX_KEY_BYTES} bytes;
- * any other key yields an error result.
+ * any other key yields an error result. A {@code String} key stands for its UTF-8 bytes.
  *
  * <p>Thread-safe. Share one client across the whole process.
  */
 public final class QuorateClient implements AutoCloseable {
     private final CallRunner runner;
     private final ClientWatches watches;
+    private final Transactions transactions;
     private final AsyncQuorateClient async;
+    private final Deque<UUID> freeLeaseIds = new ConcurrentLinkedDeque<>();
 
-    QuorateClient(CallRunner runner, ClientWatches watches) {
+    QuorateClient(CallRunner runner, ClientWatches watches, Transactions transactions) {
+        this.transactions = transactions;
         this.runner = runner;
         this.watches = watches;
         this.async = new AsyncQuorateClient(runner, watches);
@@ -52,6 +69,18 @@ public final class QuorateClient implements AutoCloseable {
     /** Returns a builder for a new client. */
     public static QuorateClientBuilder builder() {
         return new QuorateClientBuilder();
+    }
+
+    /** Returns a client with the default settings; see {@link QuorateClientBuilder#address}. */
+    public static QuorateClient connect(String address, String... moreAddresses) {
+        QuorateClientBuilder builder = builder().address(address);
+        List.of(moreAddresses).forEach(builder::address);
+        return builder.build();
+    }
+
+    /** Returns a view of this client that converts values with the codec. */
+    public <T> TypedClient<T> typed(Codec<T> codec) {
+        return new TypedClient<>(this, codec);
     }
 
     /** Returns the asynchronous view of this client. */
@@ -78,14 +107,39 @@ public final class QuorateClient implements AutoCloseable {
         return runner.call(ClientCalls.read(key, options));
     }
 
+    /** As {@link #get(Bytes)}. */
+    public ReadResult get(String key) {
+        return get(Bytes.utf8(key));
+    }
+
+    /** As {@link #get(Bytes, ReadOptions)}. */
+    public ReadResult get(String key, ReadOptions options) {
+        return get(Bytes.utf8(key), options);
+    }
+
     /** Stores a value unconditionally and without a TTL. */
     public WriteResult put(Bytes key, Value value) {
         return write(new Command.Put(key, value));
     }
 
+    /** Stores text unconditionally and without a TTL. */
+    public WriteResult put(String key, String text) {
+        return put(Bytes.utf8(key), Value.json(text));
+    }
+
+    /** Stores text unconditionally, with a TTL of 1 ms to 100 years. */
+    public WriteResult put(String key, String text, Duration timeToLive) {
+        return write(new Command.Put(Bytes.utf8(key), Value.json(text), Condition.ALWAYS, Lifetime.of(timeToLive)));
+    }
+
     /** Deletes the key if it exists. */
     public WriteResult delete(Bytes key) {
         return write(new Command.Delete(key));
+    }
+
+    /** As {@link #delete(Bytes)}. */
+    public WriteResult delete(String key) {
+        return delete(Bytes.utf8(key));
     }
 
     /**
@@ -94,6 +148,11 @@ public final class QuorateClient implements AutoCloseable {
      */
     public WriteResult add(Bytes key, long amount) {
         return write(new Command.Add(key, amount));
+    }
+
+    /** As {@link #add(Bytes, long)}. */
+    public WriteResult add(String key, long amount) {
+        return add(Bytes.utf8(key), amount);
     }
 
     /**
@@ -105,14 +164,24 @@ public final class QuorateClient implements AutoCloseable {
         return write(ClientCalls.expire(key, timeToLive));
     }
 
+    /** As {@link #expire(Bytes, Duration)}. */
+    public WriteResult expire(String key, Duration timeToLive) {
+        return expire(Bytes.utf8(key), timeToLive);
+    }
+
     /** Removes the key's TTL. Fails with {@code key-not-found} if the key does not exist. */
     public WriteResult persist(Bytes key) {
         return write(ClientCalls.persist(key));
     }
 
+    /** As {@link #persist(Bytes)}. */
+    public WriteResult persist(String key) {
+        return persist(Bytes.utf8(key));
+    }
+
     /**
      * Runs a write command, which may have a condition or a TTL: {@code new Command.Put(key, value, new
-     * Condition.Absent(), new Lifetime.For(30_000))}. The client makes the write idempotent, so it is applied at most
+     * Condition.Absent(), Lifetime.of(ttl))}. The client makes the write idempotent, so it is applied at most
      * once despite retries.
      *
      * @throws IllegalArgumentException for {@link Command.Replicate}, a {@code Lifetime} other than {@code Forever} and {@code
@@ -120,7 +189,7 @@ public final class QuorateClient implements AutoCloseable {
      *     io.quorate.api.Limits#MAX_CONTENT_TYPE_BYTES} characters
      */
     public WriteResult write(Command command) {
-        return write(command, WriteOptions.usual());
+        return write(command, WriteOptions.defaults());
     }
 
     /**
@@ -142,7 +211,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #write(Command)}
      */
     public WriteResult write(Command command, String idempotencyKey) {
-        return write(command, WriteOptions.usual().named(idempotencyKey));
+        return write(command, WriteOptions.defaults().idempotencyKey(idempotencyKey));
     }
 
     /**
@@ -185,15 +254,16 @@ public final class QuorateClient implements AutoCloseable {
     /**
      * Applies several commands of one partition in order, all or nothing. Each command sees the effects of the
      * preceding ones. Keys share a partition if they have the same hash tag, such as {@code {user7}/name} and {@code
-     * {user7}/mail}; keys of different partitions fail with {@code bad-request}. The batch has a random idempotency
-     * key, so it is applied at most once.
+     * {user7}/mail}; keys of different partitions fail with {@code bad-request}, and need {@link #commit(List)}. A client with
+     * {@link QuorateClientBuilder#onlyTheseWorkers} cannot detect them: it applies the batch, and reports the revision of the first key.
+     * The batch has a random idempotency key, so it is applied at most once.
      *
      * @param commands 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} commands, which change at most 2 MiB in
      *     total
      * @throws IllegalArgumentException for an invalid number of commands, and as for {@link #write(Command)}
      */
     public AtomicResult atomicBatch(List<Command> commands) {
-        return atomicBatch(commands, WriteOptions.usual());
+        return atomicBatch(commands, WriteOptions.defaults());
     }
 
     /**
@@ -204,7 +274,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #atomicBatch(List)}
      */
     public AtomicResult atomicBatch(List<Command> commands, String idempotencyKey) {
-        return atomicBatch(commands, WriteOptions.usual().named(idempotencyKey));
+        return atomicBatch(commands, WriteOptions.defaults().idempotencyKey(idempotencyKey));
     }
 
     /**
@@ -220,6 +290,75 @@ public final class QuorateClient implements AutoCloseable {
     /** Resolves an atomic batch whose outcome is unknown, like {@link #write(Command, WriteResult.Unknown)}. */
     public AtomicResult atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
         return runner.call(ClientCalls.atomicBatch(commands, earlier));
+    }
+
+    /**
+     * Applies commands on keys of any partitions in order, all or nothing, and at most once. Each command sees the
+     * effects of the preceding ones. A batch of {@link Command.Get} commands alone reads a consistent snapshot.
+     *
+     * @param commands 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} commands, which change and read at most 2
+     *     MiB in total. A batch that writes may read at most 64 KiB
+     * @throws IllegalArgumentException for an invalid number of commands, and as for {@link #write(Command)}
+     */
+    public CommitResult commit(List<Command> commands) {
+        return commit(commands, WriteOptions.defaults());
+    }
+
+    /** Like {@link #commit(List)}, with options as for {@link #atomicBatch(List, WriteOptions)}. */
+    public CommitResult commit(List<Command> commands, WriteOptions options) {
+        return runner.call(ClientCalls.commit(commands, options));
+    }
+
+    /** Resolves a commit whose outcome is unknown, like {@link #write(Command, WriteResult.Unknown)}. */
+    public CommitResult commit(List<Command> commands, CommitResult.Unknown earlier) {
+        return runner.call(ClientCalls.commit(commands, earlier));
+    }
+
+    /**
+     * Runs a strictly serializable transaction over any keys. The function's writes are committed only if no key that
+     * it read has changed. Otherwise it runs again after a short random pause, within this client's deadline and limit of
+     * attempts, so it must have no other side effects.
+     *
+     * <p>An attempt that is going to be retried may read keys from different points in time. An exception from the
+     * function therefore reaches the caller only if its reads were consistent. Nothing is written in that case.
+     */
+    @SuppressWarnings("exports") // Applications do not need JSpecify.
+    public <T extends @Nullable Object> TransactionResult<T> transact(Function<Transaction, T> function) {
+        return transactions.run(function);
+    }
+
+    /**
+     * Replaces the text of a key by compare-and-set, and retries like {@link #transact}. The key keeps its remaining TTL.
+     *
+     * @param function receives the current text, or empty if the key does not exist, and returns the new text
+     */
+    public TransactionResult<String> update(String key, Function<Optional<String>, String> function) {
+        return typed(Codec.TEXT).update(key, function);
+    }
+
+    /** Returns the lock with this name and the {@linkplain Lease#DEFAULT_TTL default TTL}. No request is sent. */
+    public DistributedLock lock(String name) {
+        return lock(name, Lease.DEFAULT_TTL);
+    }
+
+    /**
+     * Returns the lock with this name. Its keys start with {@code lock/{name}}.
+     *
+     * @param timeToLive how long the lock outlives a holder that has failed, from 1 s to 1 day
+     * @throws IllegalArgumentException if the name is empty or contains a brace, or the TTL is out of range
+     */
+    public DistributedLock lock(String name, Duration timeToLive) {
+        return new LeaseQueue(runner, watches, freeLeaseIds, "lock", name, timeToLive);
+    }
+
+    /** Returns the election with this name and the {@linkplain Lease#DEFAULT_TTL default TTL}. No request is sent. */
+    public Election election(String name) {
+        return election(name, Lease.DEFAULT_TTL);
+    }
+
+    /** Like {@link #lock(String, Duration)}, for an election. Its keys start with {@code election/{name}}. */
+    public Election election(String name, Duration timeToLive) {
+        return new LeaseQueue(runner, watches, freeLeaseIds, "election", name, timeToLive);
     }
 
     /**
@@ -298,6 +437,11 @@ public final class QuorateClient implements AutoCloseable {
     /** Counts the keys with a prefix. An empty prefix counts all keys. */
     public CountResult count(Bytes prefix) {
         return runner.call(ClientCalls.count(prefix));
+    }
+
+    /** As {@link #count(Bytes)}. */
+    public CountResult count(String prefix) {
+        return count(Bytes.utf8(prefix));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.HttpTransport;
 import io.quorate.client.http.JdkFeatures;
+import io.quorate.client.recipe.Transactions;
 import io.quorate.client.routing.Router;
 import io.quorate.client.stream.ClientWatches;
 import io.quorate.client.timing.CallTiming;
@@ -41,11 +42,11 @@ public final class QuorateClientBuilder {
     /** The maximum deadline. It is well below the ten minutes for which a cluster retains idempotency keys. */
     public static final Duration MAX_DEADLINE = Duration.ofMinutes(5);
 
-    /** The default for {@link #attemptLimit}. A worker responds within two seconds by default. */
-    public static final Duration ATTEMPT_LIMIT = Duration.ofMillis(2_500);
+    /** The default for {@link #attemptTimeout}. A worker responds within two seconds by default. */
+    public static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(2_500);
 
-    /** The default for {@link #connectLimit}. */
-    public static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
+    /** The default for {@link #connectTimeout}. */
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The default for {@link #maxInFlight}. */
     public static final int MAX_IN_FLIGHT = 256;
@@ -59,6 +60,22 @@ public final class QuorateClientBuilder {
     /** The default for {@link #maxMapBytes}: enough for 16,384 partitions with seven replicas. */
     public static final int MAX_MAP_BYTES = 32 << 20;
 
+    /**
+     * Same as {@link #ATTEMPT_TIMEOUT}.
+     *
+     * @deprecated use that name
+     */
+    @Deprecated(since = "0.3.0")
+    public static final Duration ATTEMPT_LIMIT = ATTEMPT_TIMEOUT;
+
+    /**
+     * Same as {@link #CONNECT_TIMEOUT}.
+     *
+     * @deprecated use that name
+     */
+    @Deprecated(since = "0.3.0")
+    public static final Duration CONNECT_LIMIT = CONNECT_TIMEOUT;
+
     private static final int IN_FLIGHT_CEILING = 65_536;
     private static final int BYTES_CEILING = 1 << 30;
 
@@ -69,8 +86,8 @@ public final class QuorateClientBuilder {
     private boolean fixed;
     private String region = "";
     private Duration deadline = DEADLINE;
-    private Duration attemptLimit = ATTEMPT_LIMIT;
-    private Duration connectLimit = CONNECT_LIMIT;
+    private Duration attemptTimeout = ATTEMPT_TIMEOUT;
+    private Duration connectTimeout = CONNECT_TIMEOUT;
     private int maxInFlight = MAX_IN_FLIGHT;
     private int maxAttempts = MAX_ATTEMPTS;
     private int maxResponseBytes = MAX_RESPONSE_BYTES;
@@ -143,14 +160,14 @@ public final class QuorateClientBuilder {
     }
 
     /** Sets the timeout of one attempt, after which the next worker is tried: 1 ms to {@link #MAX_DEADLINE}. */
-    public QuorateClientBuilder attemptLimit(Duration time) {
-        attemptLimit = inRange("attemptLimit", time);
+    public QuorateClientBuilder attemptTimeout(Duration time) {
+        attemptTimeout = inRange("attemptTimeout", time);
         return this;
     }
 
     /** Sets the connection timeout: 1 ms to {@link #MAX_DEADLINE}. */
-    public QuorateClientBuilder connectLimit(Duration time) {
-        connectLimit = inRange("connectLimit", time);
+    public QuorateClientBuilder connectTimeout(Duration time) {
+        connectTimeout = inRange("connectTimeout", time);
         return this;
     }
 
@@ -194,6 +211,28 @@ public final class QuorateClientBuilder {
         return this;
     }
 
+    /**
+     * Same as {@link #attemptTimeout}.
+     *
+     * @deprecated use that name
+     */
+    @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
+    public QuorateClientBuilder attemptLimit(Duration time) {
+        return attemptTimeout(time);
+    }
+
+    /**
+     * Same as {@link #connectTimeout}.
+     *
+     * @deprecated use that name
+     */
+    @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
+    public QuorateClientBuilder connectLimit(Duration time) {
+        return connectTimeout(time);
+    }
+
     private static Duration inRange(String name, Duration time) {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(MAX_DEADLINE) > 0) {
             throw new IllegalArgumentException(name + " must be from 1 ms to " + MAX_DEADLINE + ", not " + time);
@@ -219,8 +258,8 @@ public final class QuorateClientBuilder {
         }
         ClientSettings settings = new ClientSettings(
                 deadline,
-                attemptLimit,
-                connectLimit,
+                attemptTimeout,
+                connectTimeout,
                 maxInFlight,
                 maxAttempts,
                 maxResponseBytes,
@@ -235,8 +274,10 @@ public final class QuorateClientBuilder {
         Router router = fixed
                 ? Router.ofWorkers(addresses)
                 : Router.ofMap(addresses, transport, timing, settings.maxMapBytes(), threads);
+        CallRunner runner = new CallRunner(router, transport, timing, settings, threads);
         return new QuorateClient(
-                new CallRunner(router, transport, timing, settings, threads),
-                new ClientWatches(router, transport, settings, threads));
+                runner,
+                new ClientWatches(router, transport, settings, threads),
+                new Transactions(runner, timing, settings));
     }
 }

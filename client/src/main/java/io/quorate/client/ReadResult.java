@@ -21,6 +21,28 @@ import java.util.Optional;
  */
 public sealed interface ReadResult extends BatchItemResult {
     /**
+     * Returns this result if the key exists, and empty if it does not.
+     *
+     * @throws QuorateException if the request failed
+     */
+    default Optional<Found> orThrow() {
+        if (this instanceof NotServed failed) {
+            throw new QuorateException(failed.why());
+        }
+        return this instanceof Found found ? Optional.of(found) : Optional.empty();
+    }
+
+    /**
+     * Returns the value as text; empty if the key does not exist.
+     *
+     * @throws QuorateException if the request failed
+     * @throws IllegalArgumentException if the value is not UTF-8
+     */
+    default Optional<String> text() {
+        return orThrow().map(found -> Codec.TEXT.decode(found.value()));
+    }
+
+    /**
      * The key exists.
      *
      * @param value the bytes and their content type

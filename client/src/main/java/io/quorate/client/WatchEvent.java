@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -35,6 +36,11 @@ public sealed interface WatchEvent {
         /** The time of the change, in milliseconds since 1970. */
         long timeMillis();
 
+        /** The time of the change. */
+        default Instant time() {
+            return Instant.ofEpochMilli(timeMillis());
+        }
+
         /** The key's partition. Changes within a partition arrive in log order. */
         int partition();
     }
@@ -53,7 +59,12 @@ public sealed interface WatchEvent {
             long timeMillis,
             int partition,
             String position)
-            implements Change {}
+            implements Change {
+        /** Returns the expiry time by the cluster's clock; empty without a TTL. */
+        public Optional<Instant> expiresAt() {
+            return expiresMillis.stream().mapToObj(Instant::ofEpochMilli).findFirst();
+        }
+    }
 
     /** A client deleted the key, which may not have existed. */
     record Deleted(Bytes key, Revision revision, long timeMillis, int partition, String position) implements Change {}

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The options of a watch.
  *
  * <pre>{@code
- * WatchOptions orders = WatchOptions.of(Bytes.utf8("order/")).from(lastPosition);
+ * WatchOptions orders = WatchOptions.of("order/").from(lastPosition);
  * }</pre>
  *
  * <p>Immutable and thread-safe.
@@ -20,6 +20,11 @@ public record WatchOptions(Bytes prefix, Optional<String> from, boolean values) 
     /** Watches the keys with this prefix from now on, including their values. */
     public static WatchOptions of(Bytes prefix) {
         return new WatchOptions(prefix, Optional.empty(), true);
+    }
+
+    /** As {@link #of(Bytes)}, with the prefix in UTF-8. */
+    public static WatchOptions of(String prefix) {
+        return of(Bytes.utf8(prefix));
     }
 
     /** Returns a copy that resumes after the event with this position. */

@@ -7,8 +7,8 @@ import java.util.Optional;
  * The options of a write.
  *
  * <pre>{@code
- * WriteResult onAllDisks = client.write(new Command.Put(key, value), WriteOptions.usual().onAllReplicas());
- * WriteResult explained = client.write(new Command.Put(key, value), WriteOptions.usual().explained());
+ * WriteResult onAllDisks = client.write(new Command.Put(key, value), WriteOptions.defaults().onAllReplicas());
+ * WriteResult explained = client.write(new Command.Put(key, value), WriteOptions.defaults().explained());
  * }</pre>
  *
  * <p>Immutable and thread-safe.
@@ -29,13 +29,13 @@ public record WriteOptions(Optional<String> idempotencyKey, int acks, boolean ex
     }
 
     /** Returns the defaults: the write quorum, no idempotency key from the caller, and no explanation. */
-    public static WriteOptions usual() {
+    public static WriteOptions defaults() {
         return new WriteOptions(Optional.empty(), WriteRequest.AS_THE_CLUSTER, false);
     }
 
     /** Returns a copy with this idempotency key. */
-    public WriteOptions named(String name) {
-        return new WriteOptions(Optional.of(name), acks, explain);
+    public WriteOptions idempotencyKey(String key) {
+        return new WriteOptions(Optional.of(key), acks, explain);
     }
 
     /** Returns a copy that waits until this many replicas have the write on disk. */
@@ -51,5 +51,27 @@ public record WriteOptions(Optional<String> idempotencyKey, int acks, boolean ex
     /** Returns a copy that requests a timeline of the write. */
     public WriteOptions explained() {
         return new WriteOptions(idempotencyKey, acks, true);
+    }
+
+    /**
+     * Same as {@link #defaults}.
+     *
+     * @deprecated use that name
+     */
+    @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
+    public static WriteOptions usual() {
+        return defaults();
+    }
+
+    /**
+     * Same as {@link #idempotencyKey(String)}.
+     *
+     * @deprecated use that name
+     */
+    @Deprecated(since = "0.3.0")
+    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency.
+    public WriteOptions named(String name) {
+        return idempotencyKey(name);
     }
 }

@@ -8,9 +8,12 @@ import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.Message;
 import io.quorate.core.replica.ReplicaInspector;
+import io.quorate.core.replica.state.Effect;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.check.PromiseCheck;
 import io.quorate.simulation.check.RedundancyCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.client.Clients;
@@ -49,6 +52,7 @@ final class Simulation implements Observer {
     private final ReplicaChecks invariants;
     private final DurabilityCheck durability;
     private final RedundancyCheck redundancy;
+    private final PromiseCheck promises;
     private final Clients clients;
     private @Nullable FaultInjector faults;
 
@@ -59,6 +63,7 @@ final class Simulation implements Observer {
         this.time = cluster.time;
         this.invariants = new ReplicaChecks(cluster, topology.partitions());
         this.durability = new DurabilityCheck(cluster);
+        this.promises = new PromiseCheck(cluster);
         this.redundancy = new RedundancyCheck(cluster, invariants);
         this.clients = new Clients(cluster, invariants, durability, topology.partitions());
         cluster.start(this);
@@ -79,6 +84,20 @@ final class Simulation implements Observer {
     @Override
     public void onResponse(long requestId, ClientReply response) {
         clients.onResponse(requestId, response);
+    }
+
+    @Override
+    public void onMessage(SimulatedWorker worker, Message message) {
+        clients.transactions().received(worker, message);
+    }
+
+    @Override
+    public void onEffect(SimulatedWorker worker, Effect effect) {
+        promises.check(effect);
+        clients.transactions().steps().check(worker, effect);
+        if (effect instanceof Effect.ReportCommitPosition report) {
+            clients.transactions().restorePoints().add(report);
+        }
     }
 
     @Override

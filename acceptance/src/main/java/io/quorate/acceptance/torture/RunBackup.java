@@ -1,6 +1,6 @@
 package io.quorate.acceptance.torture;
 
-import io.quorate.acceptance.torture.client.CollectionClients;
+import io.quorate.acceptance.torture.client.CheckedWorkloads;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.RestoredState;
 import io.quorate.acceptance.torture.cluster.ControllerView;
@@ -46,7 +46,7 @@ final class RunBackup {
     private final RunPlan plan;
     private final String target;
     private final ControllerView view;
-    private final CollectionClients collections;
+    private final CheckedWorkloads workloads;
     private final Violations violations;
     private final Queue<Long> lagsMillis = new ConcurrentLinkedQueue<>();
 
@@ -65,11 +65,11 @@ final class RunBackup {
     private long toMillis;
     private long collectionsChecked;
 
-    RunBackup(RunPlan plan, ControllerView view, CollectionClients collections, Violations violations) {
+    RunBackup(RunPlan plan, ControllerView view, CheckedWorkloads workloads, Violations violations) {
         this.plan = plan;
         this.target = plan.backupTarget().toString();
         this.view = view;
-        this.collections = collections;
+        this.workloads = workloads;
         this.violations = violations;
     }
 
@@ -184,7 +184,8 @@ final class RunBackup {
                             each.key().asUtf8().orElseThrow(),
                             new Result.ReadValue(
                                     each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
-            collectionsChecked += collections.check(name, client, startNanos, endNanos);
+            collectionsChecked += workloads.collections().check(name, client, startNanos, endNanos);
+            workloads.transfers().check(name, client);
         }
         return new RestoredState(name, startNanos, endNanos, served);
     }

@@ -1,13 +1,13 @@
 package io.quorate.acceptance.torture;
 
 import io.quorate.acceptance.torture.client.Availability;
+import io.quorate.acceptance.torture.client.CheckedWorkloads;
 import io.quorate.acceptance.torture.client.ClientWorkload;
 import io.quorate.acceptance.torture.client.FinalCheck;
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryRecorder;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.client.KvClient;
-import io.quorate.acceptance.torture.client.RedisWorkloads;
 import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.RunPlan;
@@ -71,7 +71,7 @@ final class Torture {
         TorturedCluster cluster = environment.cluster();
         Availability availability = new Availability(RunPlan.PARTITIONS);
         HistoryRecorder recorder = new HistoryRecorder(plan.history());
-        RedisWorkloads redis = new RedisWorkloads(cluster, violations);
+        CheckedWorkloads checked = new CheckedWorkloads(plan, cluster, violations);
         StallDetector stalls = StallDetector.start();
         FaultScheduler scheduler;
         Optional<BackupReport> restores;
@@ -89,7 +89,7 @@ final class Torture {
             cluster.startAll();
             awaitStart(view);
             Optional<RunBackup> backup = plan.restores() > 0
-                    ? Optional.of(new RunBackup(plan, view, redis.collections(), violations))
+                    ? Optional.of(new RunBackup(plan, view, checked, violations))
                     : Optional.empty();
             backup.ifPresent(RunBackup::start);
             ClientWorkload workload = new ClientWorkload(kv, recorder, availability);
@@ -98,8 +98,8 @@ final class Torture {
             scheduler = new FaultScheduler(
                     faults, enabledFaults(environment), view, workload, availability, violations, events);
             try (workload;
-                    redis) {
-                redis.start(plan.seed());
+                    checked) {
+                checked.start(plan.seed());
                 workload.start(plan.seed(), plan.clients());
                 Optional<Thread> modeSwitcher = cluster.secure()
                         .map(run -> Thread.ofVirtual()
@@ -110,14 +110,14 @@ final class Torture {
             backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
             finish(environment, view, new FinalCheck(kv, recorder, view, violations), workload.allKeys());
-            redis.check();
+            checked.check();
             kv.unexpectedResponses()
                     .forEach((response, times) -> violations.violation(times + " unexpected responses: " + response));
             environment.close();
             restores = backup.map(each -> each.restore(recorder, workload.allKeys(), events));
         }
         Map<String, Map<String, Long>> operations = new TreeMap<>(recorder.counts());
-        operations.putAll(redis.counts());
+        operations.putAll(checked.counts());
         return report(environment, operations, scheduler, stalls, restores);
     }
 

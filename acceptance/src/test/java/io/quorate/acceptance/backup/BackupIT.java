@@ -353,7 +353,7 @@ class BackupIT {
         return QuorateClient.builder()
                 .address(cluster.address("c1"))
                 .deadline(LIMIT)
-                .attemptLimit(LIMIT)
+                .attemptTimeout(LIMIT)
                 .build();
     }
 

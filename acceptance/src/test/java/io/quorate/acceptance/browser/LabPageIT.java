@@ -139,7 +139,7 @@ class LabPageIT {
                     .ifPresent(choice -> PageBrowser.button(guide, choice).click());
             praise = stop.right() < 0 ? "" : "Correct. ";
         }
-        verdictsAre("✓", name.equals("healing") ? "✓" : "✗");
+        verdictsAre("✓", List.of("healing", "transaction").contains(name) ? "✓" : "✗");
     }
 
     @Test
@@ -158,7 +158,7 @@ class LabPageIT {
         assertThat(kinds)
                 .hasSameElementsAs(Stream.of(Click.Kind.values())
                         .map(Click.Kind::linkName)
-                        .filter(name -> !name.contains("replica"))
+                        .filter(name -> !name.contains("replica") && !name.equals("read-z"))
                         .toList());
 
         String traces = page.locator(".traces").textContent();

@@ -7,7 +7,9 @@ import io.quorate.acceptance.cluster.PortBlock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -60,6 +63,10 @@ class RedisDifferentialIT {
             HELP lists what Quorate supports           | OBJECT HELP
             COMMAND INFO has no key specifications     | COMMAND INFO get
             """;
+
+    /** The commands with which a step cannot be wrapped in a transaction. */
+    private static final Set<String> ENDS_TRANSACTION =
+            Set.of("MULTI", "WATCH", "FLUSHDB", "FLUSHALL", "DBSIZE", "KEYS", "SCAN", "SCRIPT");
 
     private static final Pattern READS_TIME = Pattern.compile("(?i)\\b(P?TTL|P?EXPIRETIME)\\b");
     private static final Pattern TIME = Pattern.compile(":\\d{6,18}");
@@ -222,6 +229,30 @@ class RedisDifferentialIT {
                     }
                     client.compareWithMessages(description + ", step " + step, steps.next(), subscriber);
                 }
+            }
+        }
+    }
+
+    /** Each step runs in a transaction whose home is another partition, which has to fetch the pages of the collections. */
+    @ParameterizedTest
+    @EnumSource
+    void transactionsAcrossPartitionsBehaveAsInRedis(CollectionCommands type) throws IOException {
+        RandomCollectionSteps collections = new RandomCollectionSteps(SEED, type);
+        RandomRedisSteps strings = new RandomRedisSteps(SEED + type.name().hashCode(), 0);
+        assertThat(ClusterUnderTest.partition("home", 64)).isNotEqualTo(ClusterUnderTest.partition("t", 64));
+        try (Both client = Both.open(2, 0, 3)) {
+            client.compare("FLUSHALL; CONFIG SET notify-keyspace-events ''");
+            for (int number = 0; number < STEPS / 5; number++) {
+                List<List<String>> step =
+                        number % 30 == 5 ? collections.grow() : number % 3 == 0 ? strings.next() : collections.next();
+                if (step.stream()
+                        .noneMatch(command ->
+                                ENDS_TRANSACTION.contains(command.getFirst().toUpperCase(Locale.ROOT)))) {
+                    step = Stream.of(parse("MULTI; INCR home"), step, parse("EXEC"))
+                            .flatMap(List::stream)
+                            .toList();
+                }
+                client.compare("seed " + SEED + ", step " + number, step);
             }
         }
     }

@@ -137,7 +137,7 @@ class RedisIT {
             assertThat(other.get("{t}a")).isEqualTo("9");
             try (Transaction transaction = jedis.multi()) {
                 IntStream.range(0, 5).forEach(i -> transaction.set("scattered" + i, "v"));
-                assertThatThrownBy(transaction::exec).hasMessageContaining("CROSSSLOT");
+                assertThat(transaction.exec()).hasSize(5).containsOnly("OK");
             }
         }
     }

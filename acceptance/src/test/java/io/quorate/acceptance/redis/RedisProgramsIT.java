@@ -109,6 +109,11 @@ class RedisProgramsIT {
     }
 
     @Test
+    void cachesAndClientsRunTheirMultiKeyOperationsInDatabase0() throws Exception {
+        ExternalPrograms.run("multi-key.cjs", urls(0));
+    }
+
+    @Test
     void socketIoReachesTheUsersOfAnotherServer() throws Exception {
         ExternalPrograms.run("socket-io.cjs", urls(1));
     }

@@ -36,6 +36,8 @@ class TortureIT {
         assertThat(ended.exitCode()).as(ended.printed()).isZero();
         assertThat(ended.printed())
                 .contains("restores: 2,")
+                .containsPattern("transfer +[1-9]\\d* applied, [1-9]\\d* atomic reads.* 2 restores")
+                .containsPattern("lock +[1-9]\\d* acquired")
                 .containsPattern("script +[1-9]\\d* applied")
                 .containsPattern("[1-9]\\d* collections compared");
         assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);

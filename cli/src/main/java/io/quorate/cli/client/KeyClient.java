@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.CountResult;
@@ -12,11 +11,15 @@ import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.Listing;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
 import io.quorate.client.ReadOptions;
 import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
+import io.quorate.client.lock.Lease;
+import io.quorate.client.transaction.CommitResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -75,26 +78,39 @@ public final class KeyClient implements AutoCloseable {
                 () -> idempotencyKey.isPresent() ? client.batch(items, idempotencyKey.get()) : client.batch(items));
     }
 
-    public AtomicResult.Applied atomicBatch(List<Command> commands, Optional<String> idempotencyKey)
+    public CommitResult.Applied commit(List<Command> commands, Optional<String> idempotencyKey)
             throws RequestFailedException {
-        AtomicResult result = rejectingInvalidArguments(() -> idempotencyKey.isPresent()
-                ? client.atomicBatch(commands, idempotencyKey.get())
-                : client.atomicBatch(commands));
+        WriteOptions options = WriteOptions.defaults()
+                .idempotencyKey(idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
+        CommitResult result = rejectingInvalidArguments(() -> client.commit(commands, options));
         return switch (result) {
-            case AtomicResult.Applied applied -> applied;
-            case AtomicResult.ConditionFailed(int item, Revision _) ->
+            case CommitResult.Applied applied -> applied;
+            case CommitResult.ConditionFailed(int item, Revision _) ->
                 throw RequestFailedException.notApplied(
                         Problem.CONDITION_FAILED, "The condition of item " + item + " failed; nothing was written.");
-            case AtomicResult.NotApplied(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
-            case AtomicResult.Unknown(String _, String detail) -> throw RequestFailedException.unknownOutcome(detail);
+            case CommitResult.NotApplied(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
+            case CommitResult.Unknown(String _, String detail) -> throw RequestFailedException.unknownOutcome(detail);
         };
+    }
+
+    /** Acquires a lock, or throws after the timeout. */
+    public Lease lock(String name, Duration timeToLive, Duration timeout)
+            throws RequestFailedException, InterruptedException {
+        try {
+            return rejectingInvalidArguments(() -> client.lock(name, timeToLive))
+                    .tryAcquire(timeout)
+                    .orElseThrow(() -> RequestFailedException.notApplied(
+                            Problem.CONDITION_FAILED, "Another client holds the lock " + name + "; nothing was run."));
+        } catch (QuorateException failure) {
+            throw RequestFailedException.notApplied(failure.why());
+        }
     }
 
     /** Uses an idempotency key: a command writes only once, and a session would cost another round trip. */
     public WriteResult.Applied write(Command command, WriteOptions options) throws RequestFailedException {
         WriteOptions idempotent = options.idempotencyKey().isPresent()
                 ? options
-                : options.named(UUID.randomUUID().toString());
+                : options.idempotencyKey(UUID.randomUUID().toString());
         return requireAcks(applied(rejectingInvalidArguments(() -> client.write(command, idempotent))), options.acks());
     }
 

@@ -69,7 +69,7 @@ final class FakeCluster implements AutoCloseable {
                 .address("http://127.0.0.1:" + server.getAddress().getPort())
                 .onlyTheseWorkers()
                 .deadline(Duration.ofMinutes(1))
-                .attemptLimit(Duration.ofMinutes(1))
+                .attemptTimeout(Duration.ofMinutes(1))
                 .retryPolicy((failed, _) -> Optional.of(Duration.ZERO).filter(_ -> failed < ATTEMPTS))
                 .build();
     }

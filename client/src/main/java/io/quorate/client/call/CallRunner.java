@@ -29,7 +29,8 @@ public final class CallRunner implements AutoCloseable {
     public CallRunner(
             Router router, Transport transport, CallTiming timing, ClientSettings settings, Executor executor) {
         RetryLoop retryLoop = new RetryLoop(router, transport, timing, settings);
-        this.context = new ClientCall.Context(retryLoop, new SessionWrites(retryLoop, router, timing, settings));
+        this.context =
+                new ClientCall.Context(retryLoop, new SessionWrites(retryLoop, router, timing, settings), router);
         this.router = router;
         this.transport = transport;
         this.timing = timing;

@@ -31,6 +31,7 @@ import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ReadReplies;
 import io.quorate.client.protocol.SessionHeader;
 import io.quorate.client.timing.Deadline;
+import io.quorate.client.transaction.CommitResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -137,7 +138,7 @@ public final class ClientCalls {
         if (items.stream().anyMatch(ClientCalls::isGet)) {
             throw new IllegalArgumentException("use BatchItem.Read for reads in a batch that is not atomic");
         }
-        WireRequest request = request(items, false, idempotencyKey);
+        WireRequest request = BatchRequests.batch(sendable(items), false, idempotencyKey);
         Retryable<List<BatchItemResult>> call =
                 new RetryableBatch(request, items, idempotencyKey, System::currentTimeMillis);
         return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
@@ -148,11 +149,8 @@ public final class ClientCalls {
     }
 
     public static RoutedCall<AtomicResult> atomicBatch(List<Command> commands, WriteOptions options) {
-        if (options.explain()) {
-            throw new IllegalArgumentException("an atomic batch cannot be explained");
-        }
+        requireAtomic(options);
         String writeId = options.idempotencyKey().orElseGet(ClientCalls::randomKey);
-        requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
         return atomic(commands, writeId, options.acks(), /* resent= */ false);
     }
 
@@ -166,18 +164,50 @@ public final class ClientCalls {
         List<BatchItem> items =
                 commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
         requireSize(items);
-        WireRequest request = request(items, true, idempotencyKey).withAcks(acks);
+        WireRequest request =
+                BatchRequests.batch(sendable(items), true, idempotencyKey).withAcks(acks);
         RetryableWrite<AtomicResult> write = RetryableWrite.atomic(request, commands, idempotencyKey);
-        return new RoutedCall<>(items.get(0).key(), resent ? write.resent() : write, validate(items, request));
+        return new RoutedCall<>(
+                items.get(0).key(),
+                resent ? write.resent() : new SinglePartitionBatch(write, commands),
+                validate(items, request));
+    }
+
+    private static void requireAtomic(WriteOptions options) {
+        if (options.explain()) {
+            throw new IllegalArgumentException("an atomic batch cannot be explained");
+        }
+        options.idempotencyKey().ifPresent(key -> requireIdempotencyKey(key, IdempotencyKey.MAX_CHARS));
+    }
+
+    public static RoutedCall<CommitResult> commit(List<Command> commands, WriteOptions options) {
+        requireAtomic(options);
+        return commit(
+                commands,
+                options,
+                options.idempotencyKey().filter(SessionHeader::matches).isPresent());
+    }
+
+    public static RoutedCall<CommitResult> commit(List<Command> commands, CommitResult.Unknown earlier) {
+        return commit(commands, WriteOptions.defaults().idempotencyKey(earlier.idempotencyKey()), /* resent= */ true);
+    }
+
+    private static RoutedCall<CommitResult> commit(List<Command> commands, WriteOptions options, boolean resent) {
+        List<BatchItem> items =
+                commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
+        requireSize(items);
+        WireRequest request = BatchRequests.batch(sendable(items), true).withAcks(options.acks());
+        CommitCall call = new CommitCall(request, List.copyOf(commands), options.idempotencyKey(), resent);
+        return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
     }
 
     /** Omits the items if they are too large to send; {@link #validate} then rejects the call. */
-    private static WireRequest request(List<BatchItem> items, boolean atomic, String idempotencyKey) {
-        return BatchRequests.batch(BatchRequests.exceedsBodyLimit(items) ? List.of() : items, atomic, idempotencyKey);
+    private static List<BatchItem> sendable(List<BatchItem> items) {
+        return BatchRequests.exceedsBodyLimit(items) ? List.of() : items;
     }
 
     public static Command expire(Bytes key, Duration timeToLive) {
-        return new Command.Retime(key, new Lifetime.For(timeToLive.toMillis()), Condition.ALWAYS);
+        return new Command.Retime(key, Lifetime.of(timeToLive), Condition.ALWAYS);
     }
 
     public static Command persist(Bytes key) {

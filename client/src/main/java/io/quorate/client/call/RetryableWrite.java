@@ -10,6 +10,7 @@ import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.SessionHeader;
 import io.quorate.client.protocol.WriteReplies;
 import io.quorate.client.protocol.WriteReply;
+import io.quorate.client.transaction.CommitResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,8 +30,7 @@ final class RetryableWrite<T> implements Retryable<T> {
 
     /** Creates a single write, identified by an idempotency key or a {@link SessionHeader}. */
     static RetryableWrite<WriteResult> of(WireRequest plain, String writeId) {
-        WireRequest request =
-                plain.withHeader(SessionHeader.matches(writeId) ? Header.SESSION : Header.IDEMPOTENCY_KEY, writeId);
+        WireRequest request = identified(plain, writeId);
         return new RetryableWrite<>(
                 request,
                 response -> WriteReplies.single(request, response),
@@ -42,6 +42,17 @@ final class RetryableWrite<T> implements Retryable<T> {
                 request,
                 response -> WriteReplies.atomic(commands, System.currentTimeMillis(), response),
                 new WriteState<>(idempotencyKey, AtomicResult.NotApplied::new, AtomicResult.Unknown::new));
+    }
+
+    static RetryableWrite<CommitResult> commit(WireRequest plain, List<Command> commands, String writeId) {
+        return new RetryableWrite<>(
+                identified(plain, writeId),
+                response -> WriteReplies.commit(commands, System.currentTimeMillis(), response),
+                new WriteState<>(writeId, CommitResult.NotApplied::new, CommitResult.Unknown::new));
+    }
+
+    private static WireRequest identified(WireRequest plain, String writeId) {
+        return plain.withHeader(SessionHeader.matches(writeId) ? Header.SESSION : Header.IDEMPOTENCY_KEY, writeId);
     }
 
     /** Marks this write as one that an earlier call may already have applied, and returns it. */

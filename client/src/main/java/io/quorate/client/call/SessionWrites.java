@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 
 /**
  * Makes writes idempotent when the caller gives no idempotency key. Each write gets a sequence number in a session on
@@ -86,30 +87,43 @@ final class SessionWrites {
      * @param request has neither an idempotency key nor a session header
      */
     WriteResult write(Bytes key, WireRequest request, Deadline deadline) {
+        return write(
+                key, id -> RetryableWrite.of(request, id), WriteResult.NotApplied::new, result -> result, deadline);
+    }
+
+    /**
+     * Applies a write with any type of result at most once.
+     *
+     * @param withId creates the call from a session header or an idempotency key
+     * @param outcome returns the outcome of a single write that corresponds to a result
+     */
+    <T> T write(
+            Bytes key,
+            Function<String, Retryable<T>> withId,
+            Function<Refusal, T> notApplied,
+            Function<T, WriteResult> outcome,
+            Deadline deadline) {
         Refusal ended = Refusal.unreached("No session was available for the write.");
         for (int attempt = 0; attempt < MAX_SESSION_RETRIES; attempt++) {
             WriteId id = allocateId(key, deadline);
             if (id instanceof WriteId.RandomKey) {
-                return send(key, request, UUID.randomUUID().toString(), deadline);
+                return retryLoop.run(key, withId.apply(UUID.randomUUID().toString()), deadline);
             }
             if (id instanceof WriteId.Unavailable unavailable) {
-                return new WriteResult.NotApplied(unavailable.why());
+                return notApplied.apply(unavailable.why());
             }
             SessionSequence.Slot slot = ((WriteId.InSession) id).slot();
-            WriteResult result = send(key, request, slot.writeId(), deadline);
-            slot.complete(result);
-            if (!(result instanceof WriteResult.NotApplied rejected
+            T result = retryLoop.run(key, withId.apply(slot.writeId()), deadline);
+            WriteResult known = outcome.apply(result);
+            slot.complete(known);
+            if (!(known instanceof WriteResult.NotApplied rejected
                     && rejected.why().is(Problem.SESSION_ENDED))) {
                 return result;
             }
             slot.session().retire();
             ended = rejected.why();
         }
-        return new WriteResult.NotApplied(ended);
-    }
-
-    private WriteResult send(Bytes key, WireRequest request, String writeId, Deadline deadline) {
-        return retryLoop.run(key, RetryableWrite.of(request, writeId), deadline);
+        return notApplied.apply(ended);
     }
 
     private WriteId allocateId(Bytes key, Deadline deadline) {

@@ -55,8 +55,12 @@ public final class BatchRequests {
      * @throws IllegalArgumentException for an item that the HTTP API cannot express
      */
     public static WireRequest batch(List<BatchItem> items, boolean atomic, String idempotencyKey) {
-        return batch(items.stream().map(BatchRequests::json), atomic)
-                .withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
+        return batch(items, atomic).withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
+    }
+
+    /** Encodes a batch without an idempotency key. */
+    public static WireRequest batch(List<BatchItem> items, boolean atomic) {
+        return batch(items.stream().map(BatchRequests::json), atomic);
     }
 
     /** Builds a request without an idempotency key from encoded items. */

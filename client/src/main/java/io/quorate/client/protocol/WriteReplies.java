@@ -5,6 +5,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.AtomicResult.Done;
+import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteResult;
 import io.quorate.client.WriteResult.Copies;
@@ -16,6 +17,7 @@ import io.quorate.client.protocol.WriteReply.Final;
 import io.quorate.client.protocol.WriteReply.InDoubt;
 import io.quorate.client.protocol.WriteReply.Rejected;
 import io.quorate.client.protocol.WriteReply.SessionExpired;
+import io.quorate.client.transaction.CommitResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,6 +120,32 @@ public final class WriteReplies {
                 .<WriteReply<AtomicResult>>map(
                         revision -> new Final<>(new AtomicResult.Applied(revision, done, copies(body))))
                 .orElse(MALFORMED);
+    }
+
+    /** Parses the response to an atomic batch whose keys may be in several partitions. */
+    public static WriteReply<CommitResult> commit(List<Command> commands, long nowMillis, WireReply.Response response) {
+        return atomic(commands, nowMillis, response).map(result -> {
+            if (result instanceof AtomicResult.ConditionFailed failed) {
+                return new CommitResult.ConditionFailed(failed.item(), failed.current());
+            }
+            return result instanceof AtomicResult.NotApplied refused
+                    ? new CommitResult.NotApplied(refused.why())
+                    : committed(commands, result.orThrow(), response.json().elements("items"));
+        });
+    }
+
+    /** Within one partition, the writes have the revision of the batch instead of their own. */
+    private static CommitResult committed(List<Command> commands, AtomicResult.Applied batch, List<Json> items) {
+        List<CommitResult.Item> results = new ArrayList<>();
+        for (int i = 0; i < commands.size(); i++) {
+            Done done = batch.items().get(i);
+            Revision revision = commands.get(i) instanceof Command.Get
+                    ? done.found().map(ReadResult.Found::revision).orElse(Revision.NONE)
+                    : items.get(i).text("revision").flatMap(Revision::parse).orElse(batch.revision());
+            results.add(
+                    new CommitResult.Item(commands.get(i).key(), revision, done.existed(), done.sum(), done.found()));
+        }
+        return new CommitResult.Applied(results, batch.copies());
     }
 
     private static Done done(Command command, Json item, long nowMillis) {

@@ -183,9 +183,10 @@ class RetryableBatchTest {
 
     private static Retryable<AtomicResult> atomic() {
         List<Command> commands = List.of(new Command.Add(KEY, 1), new Command.Delete(KEY));
-        return (Retryable<AtomicResult>)
-                ClientCalls.atomicBatch(commands, WriteOptions.usual().named("name"))
-                        .call();
+        return ((SinglePartitionBatch) ClientCalls.atomicBatch(
+                                commands, WriteOptions.defaults().idempotencyKey("name"))
+                        .call())
+                .write();
     }
 
     @Test
@@ -213,9 +214,10 @@ class RetryableBatchTest {
     @Test
     void anAtomicBatchMayWaitForAllReplicas() {
         List<Command> commands = List.of(new Command.Add(KEY, 1));
-        Retryable<AtomicResult> batch = (Retryable<AtomicResult>)
-                ClientCalls.atomicBatch(commands, WriteOptions.usual().onAllReplicas())
-                        .call();
+        Retryable<AtomicResult> batch = ((SinglePartitionBatch) ClientCalls.atomicBatch(
+                                commands, WriteOptions.defaults().onAllReplicas())
+                        .call())
+                .write();
         assertThat(batch.request().target()).isEqualTo("/batch?w=all");
         assertThat(batch.finalResult()).isInstanceOf(AtomicResult.NotApplied.class);
         Retryable<AtomicResult> again =
@@ -227,9 +229,10 @@ class RetryableBatchTest {
     @Test
     void aValueReadByAnAtomicBatchIsNotASum() {
         List<Command> commands = List.of(new Command.Get(KEY), new Command.Get(KEY, new Condition.Absent()));
-        Retryable<AtomicResult> batch = (Retryable<AtomicResult>)
-                ClientCalls.atomicBatch(commands, WriteOptions.usual().named("name"))
-                        .call();
+        Retryable<AtomicResult> batch = ((SinglePartitionBatch) ClientCalls.atomicBatch(
+                                commands, WriteOptions.defaults().idempotencyKey("name"))
+                        .call())
+                .write();
         String body = "{\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2,\"items\":["
                 + "{\"key\":\"k\",\"value\":\"42\",\"revision\":\"7-40\",\"existed\":true},"
                 + "{\"key\":\"k\",\"existed\":false}]}";

@@ -97,13 +97,14 @@ class RetryableWriteTest {
 
     @Test
     void aSessionHeaderMarksAWriteAsResent() {
-        Retryable<WriteResult> numbered = (Retryable<WriteResult>)
-                ClientCalls.write(new Command.Add(KEY, 1), WriteOptions.usual().named("5-3-118; sequence=7; lowest=7"))
-                        .call();
+        Retryable<WriteResult> numbered = (Retryable<WriteResult>) ClientCalls.write(
+                        new Command.Add(KEY, 1),
+                        WriteOptions.defaults().idempotencyKey("5-3-118; sequence=7; lowest=7"))
+                .call();
         assertThat(numbered.finalResult()).isInstanceOf(WriteResult.Unknown.class);
-        Retryable<WriteResult> keyed = (Retryable<WriteResult>)
-                ClientCalls.write(new Command.Add(KEY, 1), WriteOptions.usual().named("mine"))
-                        .call();
+        Retryable<WriteResult> keyed = (Retryable<WriteResult>) ClientCalls.write(
+                        new Command.Add(KEY, 1), WriteOptions.defaults().idempotencyKey("mine"))
+                .call();
         assertThat(keyed.finalResult()).isInstanceOf(NotApplied.class);
         Retryable<WriteResult> request = (Retryable<WriteResult>)
                 ClientCalls.write(new Command.Add(KEY, 1), new WriteResult.Unknown("mine", "-"))

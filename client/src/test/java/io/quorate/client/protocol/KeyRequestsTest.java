@@ -128,10 +128,11 @@ class KeyRequestsTest {
     void writeOptionsBecomeQueryParameters() {
         Command put = new Command.Put(KEY, Value.json("v"));
         Command add = new Command.Add(KEY, 5);
-        assertThat(KeyRequests.write(put, WriteOptions.usual())).isEqualTo(KeyRequests.write(put));
-        assertThat(KeyRequests.write(put, WriteOptions.usual().onAllReplicas()).target())
+        assertThat(KeyRequests.write(put, WriteOptions.defaults())).isEqualTo(KeyRequests.write(put));
+        assertThat(KeyRequests.write(put, WriteOptions.defaults().onAllReplicas())
+                        .target())
                 .endsWith("?w=all");
-        assertThat(KeyRequests.write(add, WriteOptions.usual().onReplicas(3).explained())
+        assertThat(KeyRequests.write(add, WriteOptions.defaults().onReplicas(3).explained())
                         .target())
                 .endsWith("?add=5&w=3&explain=true");
     }

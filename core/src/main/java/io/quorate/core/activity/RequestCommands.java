@@ -17,7 +17,11 @@ final class RequestCommands {
             case ClientRequest.Read _ -> 1;
             case ClientRequest.Write(WriteRequest write) -> write.commands().size();
             case ClientRequest.Run(RunRequest run) -> run.units().size();
-            case ClientRequest.Scan _, ClientRequest.Watch _, ClientRequest.Feed _ -> 0;
+            case ClientRequest.Scan _,
+                    ClientRequest.Watch _,
+                    ClientRequest.Feed _,
+                    ClientRequest.Transact _,
+                    ClientRequest.Step _ -> 0;
         };
     }
 
@@ -29,7 +33,11 @@ final class RequestCommands {
                 List.of(write.commands().get(index).key());
             case ClientRequest.Run(RunRequest run) ->
                 LeaderCommands.storedKeys(run.units().get(index), run.database());
-            case ClientRequest.Scan _, ClientRequest.Watch _, ClientRequest.Feed _ -> List.of();
+            case ClientRequest.Scan _,
+                    ClientRequest.Watch _,
+                    ClientRequest.Feed _,
+                    ClientRequest.Transact _,
+                    ClientRequest.Step _ -> List.of();
         };
     }
 

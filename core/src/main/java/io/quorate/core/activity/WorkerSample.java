@@ -22,7 +22,8 @@ public record WorkerSample(
         long freeBytes,
         long totalBytes,
         Optional<Long> certificateEndMillis,
-        Redis redis) {
+        Redis redis,
+        TransactionCounts.Totals transactions) {
     /**
      * The statistics of the worker's Redis server.
      *

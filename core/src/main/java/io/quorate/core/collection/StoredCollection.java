@@ -81,6 +81,21 @@ public final class StoredCollection {
         return CollectionType.of(stored).isEmpty() ? Bytes.EMPTY : BytePacker.readString(afterVersion(stored));
     }
 
+    /** Returns the value of a collection whose pages are under another ID. */
+    public static Value withId(Value stored, Bytes id) {
+        ByteBuffer from = afterVersion(stored);
+        BytePacker.readString(from);
+        byte[] rest = new byte[from.remaining()];
+        from.get(rest);
+        return Value.raw(
+                new BytePacker(rest.length + id.length())
+                        .varint(VERSION)
+                        .string(id)
+                        .raw(Bytes.wrap(rest))
+                        .toBytes(),
+                stored.contentType());
+    }
+
     /** Returns the length of a collection from the value of its key. */
     public static long lengthOf(Value stored) {
         ByteBuffer from = afterVersion(stored);

@@ -2,6 +2,8 @@ package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
+import io.quorate.core.backup.RoundId;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerEffect.HeartbeatReply;
@@ -155,6 +157,10 @@ final class ActiveController {
         this.events = new RecentEvents(settings.id(), state, now);
         this.lastCheckNanos = now.monotonicNanos();
         this.lastBalanceNanos = now.monotonicNanos();
+    }
+
+    RoundId round(Now now) {
+        return new RoundId(state.level() < FeatureLevel.V0_3 ? 0 : epoch, now.monotonicNanos());
     }
 
     long epoch() {
@@ -380,7 +386,7 @@ final class ActiveController {
     void flush(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
         if (!salvage.isRequired()) {
             partitions.sendDirectives(now, outbox);
-            outbox.flush(effects);
+            outbox.flush(state.level() < FeatureLevel.V0_3 ? RoundId.NONE : round(now), effects);
             mapSender.send(now, effects);
         }
         if (inFlight.isEmpty() && proposalBackoff.due(now)) {

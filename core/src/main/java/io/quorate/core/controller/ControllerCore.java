@@ -1,6 +1,7 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
@@ -346,5 +347,10 @@ public final class ControllerCore {
 
     public int workersUp() {
         return active.map(current -> current.workers().up()).orElse(0);
+    }
+
+    /** Returns the ID of a backup round that starts now. The controller must be active. */
+    public RoundId round(Now now) {
+        return active.orElseThrow().round(now);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.Message;
 import java.util.ArrayList;
@@ -18,12 +19,12 @@ final class DirectiveOutbox {
         directives.computeIfAbsent(worker, id -> new ArrayList<>()).add(directive);
     }
 
-    void flush(Consumer<ControllerEffect> effects) {
+    void flush(RoundId round, Consumer<ControllerEffect> effects) {
         directives.forEach((worker, all) -> {
             for (int from = 0; from < all.size(); from += MAX_DIRECTIVES_PER_MESSAGE) {
                 int to = Math.min(all.size(), from + MAX_DIRECTIVES_PER_MESSAGE);
-                effects.accept(
-                        new ControllerEffect.SendDirectives(worker, new Message.Directives(all.subList(from, to))));
+                effects.accept(new ControllerEffect.SendDirectives(
+                        worker, new Message.Directives(all.subList(from, to), round)));
             }
         });
         directives.clear();

@@ -28,7 +28,7 @@ public sealed interface Change {
      * Sets a key. An entry changes a key at most once.
      *
      * @param key 1 to {@link io.quorate.api.Limits#MAX_KEY_BYTES} bytes
-     * @param record its revision is the entry's (term, index)
+     * @param record its revision is the entry's (term, index) or, from feature level 4, that of a transaction's intent
      */
     record Put(Bytes key, Record record) implements Change {}
 
@@ -67,7 +67,7 @@ public sealed interface Change {
     record RecordOutcome(Bytes id, Record record) implements Change {}
 
     /**
-     * Updates an existing session after a write, or stores a record of a Redis gateway's slot.
+     * Updates an existing session after a write, or stores a record of a Redis gateway's slot or of a transaction.
      *
      * @param record holds the state, and expires when the session or slot times out
      */

@@ -11,11 +11,14 @@ import java.nio.ByteBuffer;
 /**
  * The keys of {@link Space#IDEMPOTENCY}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
  * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a slot record, from
- * feature level 4: {@code 'G'}, the gateway in eight bytes, and the slot and the first unit in four each.
+ * feature level 4: {@code 'G'}, the gateway in eight bytes, and the slot and the first unit in four each. The ID of a
+ * transaction's record is {@code 'T'} and its slot in four bytes.
  */
 public final class IdempotencyIds {
     private static final byte SESSION = 'S';
     private static final byte SLOT = 'G';
+    private static final byte TRANSACTION = 'T';
+    private static final int TRANSACTION_BYTES = 1 + Integer.BYTES;
 
     private static final int SESSION_BYTES = 1 + 2 * Long.BYTES;
 
@@ -56,6 +59,22 @@ public final class IdempotencyIds {
                 .array());
     }
 
+    /** Returns the ID of an intent or a decision, from feature level 4. */
+    public static Bytes ofTransaction(int slot) {
+        return Bytes.wrap(ByteBuffer.allocate(TRANSACTION_BYTES)
+                .put(TRANSACTION)
+                .putInt(slot)
+                .array());
+    }
+
+    public static boolean isTransactionId(Bytes id) {
+        return id.length() == TRANSACTION_BYTES && id.at(0) == TRANSACTION;
+    }
+
+    public static int transactionSlot(Bytes id) {
+        return id.asBuffer().slice().getInt(1);
+    }
+
     public static boolean isSlotId(Bytes id) {
         return id.length() == MAX_BYTES && id.at(0) == SLOT;
     }
@@ -65,10 +84,14 @@ public final class IdempotencyIds {
      * number is limited by the gateways, and Redis clients must not exhaust the limit for other clients.
      */
     public static boolean isCounted(Space space, Bytes id) {
-        return space == Space.IDEMPOTENCY && !isSlotId(id);
+        return space == Space.IDEMPOTENCY && !isSlotId(id) && !isTransactionId(id);
     }
 
     public static boolean isValid(Bytes id) {
-        return id.length() == IdempotencyKey.ID_BYTES || isSessionId(id) || isSlotId(id) || id.equals(NOTIFICATIONS);
+        return id.length() == IdempotencyKey.ID_BYTES
+                || isSessionId(id)
+                || isSlotId(id)
+                || isTransactionId(id)
+                || id.equals(NOTIFICATIONS);
     }
 }

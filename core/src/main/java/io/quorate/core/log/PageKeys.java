@@ -2,11 +2,12 @@ package io.quorate.core.log;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import java.nio.ByteBuffer;
 
 /**
  * The keys of {@link Space#PAGES}.
  * <pre>
- * id   = databasePrefix term:number index:number serial:number 0x00
+ * id   = databasePrefix term:number index:number serial:number [qualifier:number] 0x00
  * page = id page:number 0x01
  * </pre>
  *
@@ -24,6 +25,19 @@ public final class PageKeys {
     /** @param serial distinguishes the IDs that a leader creates while the same entry is open */
     public static Bytes id(Bytes databasePrefix, Revision open, long serial) {
         return key(databasePrefix, ID, open.term(), open.index(), serial);
+    }
+
+    /** Returns an ID that differs from all with another qualifier, or with none. A transaction uses its home partition. */
+    public static Bytes qualified(Bytes id, int qualifier) {
+        return key(Bytes.copyOf(id.toArray(), 0, id.length() - 1), ID, qualifier + 1L);
+    }
+
+    /** Returns the key that a page, or the ID itself, has under another ID. */
+    public static Bytes moved(Bytes page, Bytes from, Bytes to) {
+        return Bytes.wrap(ByteBuffer.allocate(to.length() + page.length() - from.length())
+                .put(to.asBuffer())
+                .put(page.toArray(), from.length(), page.length() - from.length())
+                .array());
     }
 
     public static Bytes page(Bytes id, long number) {

@@ -3,6 +3,7 @@ package io.quorate.core.message;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.LogPosition;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ public sealed interface BackupMessage {
      *
      * @param token a random number that the controller also writes to the target, by which a worker verifies that it
      *     sees the same target
-     * @param requestedNanos the controller's monotonic clock
+     * @param id its epoch is 0 below feature level 4
      * @param covered how far the target covers the worker's partitions, so that a new leader knows where to resume
      * @param toCopy the partitions that need a full backup
      * @param catalogued the files that the worker no longer needs to retain
@@ -24,7 +25,7 @@ public sealed interface BackupMessage {
     record Round(
             BackupPlan plan,
             long token,
-            long requestedNanos,
+            RoundId id,
             Map<Integer, LogPosition> covered,
             List<Integer> toCopy,
             List<String> catalogued,

@@ -12,9 +12,12 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.transaction.TransactionReply;
+import io.quorate.core.transaction.TransactionRequest;
 import java.util.stream.Collectors;
 
 /** A client's request to a partition's leader. */
@@ -82,6 +85,57 @@ public sealed interface ClientRequest {
         }
     }
 
+    /** Gateway → leader, from feature level 4: a write with keys in several of that many partitions. */
+    record Transact(WriteRequest request, int partitions) implements ClientRequest {
+        @Override
+        public int partition(Partitioning partitioning) {
+            return partitioning.of(request.key());
+        }
+
+        @Override
+        public boolean isAllowedBy(Permissions permissions) {
+            return permissions.canWrite(request);
+        }
+
+        @Override
+        public String describe() {
+            return new Write(request).describe();
+        }
+
+        @Override
+        public ClientReply rejected(Problem problem, String detail) {
+            return new Write(request).rejected(problem, detail);
+        }
+    }
+
+    /**
+     * A step of a transaction, from feature level 4. Only the client's request is authorized, because a revoked permission
+     * must not leave keys locked.
+     *
+     * @param round the latest backup round that the sender knows
+     */
+    record Step(int partition, RoundId round, TransactionRequest request) implements ClientRequest {
+        @Override
+        public int partition(Partitioning partitioning) {
+            return partition;
+        }
+
+        @Override
+        public boolean isAllowedBy(Permissions permissions) {
+            return true;
+        }
+
+        @Override
+        public String describe() {
+            return "take part in a transaction";
+        }
+
+        @Override
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Stepped(RoundId.NONE, new TransactionReply.NotServed(problem, detail));
+        }
+    }
+
     /** A leader serves a read as linearizable even if the client requested weaker consistency. */
     record Read(ReadRequest request) implements ClientRequest {
         @Override
@@ -131,8 +185,17 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** A linearizable scan of one partition. */
-    record Scan(ScanRequest request) implements ClientRequest {
+    /**
+     * A linearizable scan of one partition.
+     *
+     * @param avoidsTransactions from feature level 4: whether it fails with {@link Problem#CONDITION_FAILED} if a transaction
+     *     across partitions has ever used the partition
+     */
+    record Scan(ScanRequest request, boolean avoidsTransactions) implements ClientRequest {
+        public Scan(ScanRequest request) {
+            this(request, false);
+        }
+
         @Override
         public int partition(Partitioning partitioning) {
             return request.partition();

@@ -1,5 +1,6 @@
 package io.quorate.core.message;
 
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.redis.Reply;
 import java.util.List;
@@ -9,8 +10,16 @@ import java.util.List;
  * controller or the leader opened.
  */
 public sealed interface Message {
-    /** Controller → worker: directives for any number of partitions, executed in order. */
-    record Directives(List<Directive> directives) implements Message {
+    /**
+     * Controller → worker: directives for any number of partitions, executed in order.
+     *
+     * @param round follows all backup rounds that a predecessor of a new leader may have answered
+     */
+    record Directives(List<Directive> directives, RoundId round) implements Message {
+        public Directives(List<Directive> directives) {
+            this(directives, RoundId.NONE);
+        }
+
         public Directives {
             directives = List.copyOf(directives);
         }

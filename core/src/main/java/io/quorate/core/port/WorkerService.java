@@ -4,10 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
-import io.quorate.api.ScanOutcome;
-import io.quorate.api.ScanRequest;
-import io.quorate.api.WatchOutcome;
-import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.activity.HotKeys;
@@ -15,6 +11,8 @@ import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import java.util.List;
@@ -58,11 +56,8 @@ public interface WorkerService {
     /** The cluster's feature level; empty until a controller has reported it. */
     OptionalInt featureLevel();
 
-    /** Reads a consistent page of a partition's keys from its leader. */
-    void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback);
-
-    /** Waits for changes to a partition's keys at its leader. The callback runs within the timeout. */
-    void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback);
+    /** Sends a scan, a watch or a step of an {@link AtomicPage}, to its leader. The callback runs within the timeout. */
+    void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback);
 
     /** Lists keys held by this worker, ascending over all its partitions. */
     void keys(KeyQuery query, Consumer<KeyPage> callback);

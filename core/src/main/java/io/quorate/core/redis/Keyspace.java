@@ -156,8 +156,11 @@ public final class Keyspace {
      *
      * @param isMoved whether the source is deleted, so that the destination can take over its pages
      */
-    public Value valueFor(Bytes source, Bytes destination, boolean isMoved) {
+    public Value valueFor(Bytes source, Bytes destination, boolean isMoved) throws CommandException {
         Value value = stored(source).orElseThrow();
+        if (isCollection(value) && !partition.areTogether(source, destination)) {
+            throw new CommandException(Errors.CROSS_SLOT);
+        }
         if (StoredCollection.idOf(value).isEmpty()
                 || (isMoved && pagePrefix(source).equals(pagePrefix(destination)))) {
             return value;

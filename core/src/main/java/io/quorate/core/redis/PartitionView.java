@@ -35,4 +35,9 @@ public interface PartitionView {
     default Bytes newCollectionId(Bytes databasePrefix) {
         throw new IllegalStateException("only a leader stores collections");
     }
+
+    /** Whether two stored keys are in the same partition. */
+    default boolean areTogether(Bytes one, Bytes other) {
+        return true;
+    }
 }

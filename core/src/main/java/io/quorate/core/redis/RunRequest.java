@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param after the log entry with the connection's previous message, if it has published one
  * @param attempt set by the gateway if the request {@code writes}
  * @param waiting set by the gateway if the only unit is a blocking command
+ * @param spansPartitions whether the only unit has keys in other partitions too
  */
 public record RunRequest(
         int partition,
@@ -27,11 +28,12 @@ public record RunRequest(
         List<Script> scripts,
         Optional<Publication.Predecessor> after,
         Optional<Attempt> attempt,
-        Optional<Wait> waiting) {
+        Optional<Wait> waiting,
+        boolean spansPartitions) {
 
     public static final int MAX_UNITS = 1_024;
 
-    /** Creates a request that is no step of a blocking command. */
+    /** Creates a request within one partition that is no step of a blocking command. */
     public RunRequest(
             int partition,
             int partitions,
@@ -42,7 +44,18 @@ public record RunRequest(
             List<Script> scripts,
             Optional<Publication.Predecessor> after,
             Optional<Attempt> attempt) {
-        this(partition, partitions, database, maxValueBytes, writes, units, scripts, after, attempt, Optional.empty());
+        this(
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                writes,
+                units,
+                scripts,
+                after,
+                attempt,
+                Optional.empty(),
+                false);
     }
 
     /**
@@ -98,7 +111,17 @@ public record RunRequest(
                         .map(script -> new Script(script.sha1(), Optional.empty()))
                         .toList();
         return new RunRequest(
-                partition, partitions, database, maxValueBytes, writes, units, sent, after, current, waiting);
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                writes,
+                units,
+                sent,
+                after,
+                current,
+                waiting,
+                spansPartitions);
     }
 
     /** Returns the request for a step of its blocking command. */
@@ -114,12 +137,28 @@ public record RunRequest(
                 scripts,
                 after,
                 attempt,
-                Optional.of(wait));
+                Optional.of(wait),
+                false);
     }
 
     public RunRequest with(List<Unit> others) {
         return new RunRequest(
-                partition, partitions, database, maxValueBytes, writes, others, scripts, after, attempt, waiting);
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                writes,
+                others,
+                scripts,
+                after,
+                attempt,
+                waiting,
+                spansPartitions);
+    }
+
+    public RunRequest acrossPartitions() {
+        return new RunRequest(
+                partition, partitions, database, maxValueBytes, writes, units, scripts, after, attempt, waiting, true);
     }
 
     /** The first command. */

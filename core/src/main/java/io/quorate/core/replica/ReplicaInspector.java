@@ -92,6 +92,11 @@ public final class ReplicaInspector {
                 .isPresent();
     }
 
+    /** Whether the applied state has an intent or a decision. */
+    public boolean hasOpenTransaction() {
+        return !replica.transactions().isEmpty();
+    }
+
     /** Whether a key is being loaded from the store. */
     public boolean isLoading() {
         return replica.storeReads().loadsInFlight() > 0;

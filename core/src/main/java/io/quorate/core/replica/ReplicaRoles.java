@@ -180,6 +180,9 @@ public final class ReplicaRoles implements Replica.Role {
     public void applied(Entry entry) {
         if (leader != null) {
             leader.applied(entry);
+        } else if (context.registered && !replica.isDamaged()) {
+            // Bounded reads need the table. Until registration, the store may hold a dropped replica.
+            replica.transactions().load();
         }
         for (Change change : entry.changes()) {
             if (change instanceof Change.Checksum checksum) {

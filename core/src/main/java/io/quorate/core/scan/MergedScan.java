@@ -2,6 +2,7 @@ package io.quorate.core.scan;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -12,13 +13,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Produces one page of keys in ascending order by a k-way merge of pages from all partitions. A key is emitted once no
  * partition can have a smaller one.
  *
  * <p>Even after a failure, all keys up to the last emitted one have been emitted, so the next page can start after it.
- * Each partition is read at one point in time, but not all at the same one. Not thread-safe.
+ *
+ * <p>Each partition is read at one point in time, but not all at the same one. If a partition needs a second request and
+ * has changed since the first, it is read again in one request of the largest size. If that is not enough, the page ends
+ * there. A scan with delimiters is exempt, because it needs a request for each group. Not thread-safe.
  */
 public final class MergedScan implements PartitionScans {
     static final int MAX_IN_FLIGHT = 8;
@@ -42,6 +47,15 @@ public final class MergedScan implements PartitionScans {
          */
         private boolean isEvicted;
 
+        /** The partition's applied entry in the replies so far; null before the first. */
+        private @Nullable Revision applied;
+
+        /** Whether requests have the largest size. */
+        private boolean isEnlarged;
+
+        /** Whether the keys from {@link #next} on belong to a later state of the partition. */
+        private boolean hasChanged;
+
         Cursor(int partition, Bytes from) {
             this.partition = partition;
             this.next = Optional.of(from);
@@ -49,6 +63,7 @@ public final class MergedScan implements PartitionScans {
     }
 
     private final Bytes prefix;
+    private final Bytes start;
     private final int limit;
     private final ScanDetail detail;
     private final Delimiters delimiters;
@@ -63,6 +78,9 @@ public final class MergedScan implements PartitionScans {
     private final TreeMap<Bytes, Cursor> evictable = new TreeMap<>();
 
     private final List<KeyedRecord> records = new ArrayList<>();
+
+    /** The cursor of each emitted record. */
+    private final List<Cursor> sources = new ArrayList<>();
 
     /** The keys below this are in the group of the last emitted key, and are skipped. */
     private Bytes floor = Bytes.EMPTY;
@@ -89,6 +107,7 @@ public final class MergedScan implements PartitionScans {
         this.delimiters = delimiters;
         int[] asked = PartitionScans.partitionsWith(prefix, partitions);
         this.prefix = prefix;
+        this.start = from;
         this.limit = limit;
         this.detail = detail;
         this.requestLimit = Math.clamp(MIN_REQUEST_LIMIT + 3L * limit / (2L * asked.length), 1, limit);
@@ -96,6 +115,7 @@ public final class MergedScan implements PartitionScans {
         this.cursors = new Cursor[partitions];
         for (int partition : asked) {
             cursors[partition] = new Cursor(partition, from);
+            cursors[partition].isEnlarged = asked.length == 1;
             pending.addLast(cursors[partition]);
         }
         this.unknown = asked.length;
@@ -108,7 +128,9 @@ public final class MergedScan implements PartitionScans {
             Cursor cursor = pending.removeFirst();
             inFlight++;
             Bytes from = Collections.max(List.of(cursor.next.orElseThrow(), floor));
-            requests.add(new ScanRequest(cursor.partition, prefix, from, requestLimit, requestBytes, detail));
+            int maxKeys = cursor.isEnlarged ? limit : requestLimit;
+            int maxBytes = cursor.isEnlarged ? ScanRequest.MAX_BYTES : requestBytes;
+            requests.add(new ScanRequest(cursor.partition, prefix, from, maxKeys, maxBytes, detail));
         }
         return requests;
     }
@@ -129,10 +151,21 @@ public final class MergedScan implements PartitionScans {
     }
 
     private void add(Cursor cursor, ScanOutcome.Page page) {
-        cursor.next = page.next();
-        cursor.buffered.addAll(page.records());
-        page.records().forEach(record -> bufferedBytes += size(record));
-        updateHead(cursor);
+        if (cursor.applied == null
+                || cursor.applied.equals(page.served().applied())
+                || !delimiters.equals(Delimiters.NONE)) {
+            cursor.applied = page.served().applied();
+            cursor.next = page.next();
+            cursor.buffered.addAll(page.records());
+            page.records().forEach(record -> bufferedBytes += size(record));
+            updateHead(cursor);
+        } else if (cursor.isEnlarged) {
+            cursor.hasChanged = true;
+            heads.put(cursor.next.orElseThrow(), cursor);
+            unknown--;
+        } else {
+            readAgain(cursor);
+        }
         while (!finished && unknown == 0) {
             if (heads.isEmpty()) {
                 finished = true;
@@ -143,6 +176,37 @@ public final class MergedScan implements PartitionScans {
         while (bufferedBytes > MAX_BUFFERED_BYTES && evictable.size() > 1) {
             evict(evictable.pollLastEntry().getValue());
         }
+    }
+
+    /** Takes back the emitted records, and discards those of the cursor. */
+    private void readAgain(Cursor changed) {
+        while (!records.isEmpty()) {
+            KeyedRecord last = records.removeLast();
+            Cursor source = sources.removeLast();
+            if (source != changed) {
+                unread(source, last);
+            }
+        }
+        floor = Bytes.EMPTY;
+        bytes = 0;
+        changed.next = Optional.of(start);
+        changed.applied = null;
+        changed.isEnlarged = true;
+        pending.addLast(changed);
+    }
+
+    private void unread(Cursor cursor, KeyedRecord record) {
+        Optional<Bytes> head = cursor.buffered.isEmpty()
+                ? cursor.next
+                : Optional.of(cursor.buffered.getFirst().key());
+        head.ifPresent(heads::remove);
+        head.ifPresent(evictable::remove);
+        cursor.isEvicted = false;
+        cursor.hasChanged = false;
+        cursor.buffered.addFirst(record);
+        bufferedBytes += size(record);
+        unknown++;
+        updateHead(cursor);
     }
 
     private void evict(Cursor cursor) {
@@ -157,8 +221,12 @@ public final class MergedScan implements PartitionScans {
     }
 
     private void emit(Cursor cursor) {
-        if (cursor.isEvicted) {
+        if (cursor.isEvicted || cursor.hasChanged) {
+            // An empty page continues, because it has not shown anything of the earlier state.
+            finished = cursor.hasChanged && !records.isEmpty();
+            cursor.applied = cursor.hasChanged ? null : cursor.applied;
             cursor.isEvicted = false;
+            cursor.hasChanged = false;
             unknown++;
             pending.addFirst(cursor);
             return;
@@ -168,6 +236,7 @@ public final class MergedScan implements PartitionScans {
         bufferedBytes -= size(first);
         if (first.key().compareTo(floor) >= 0) {
             records.add(first);
+            sources.add(cursor);
             bytes += first.key().length() + first.record().value().bytes().length();
             floor = delimiters.after(prefix, first.key());
         }

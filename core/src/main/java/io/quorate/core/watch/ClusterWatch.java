@@ -2,8 +2,10 @@ package io.quorate.core.watch;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyChange;
+import io.quorate.api.Revision;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
+import io.quorate.core.message.ClientReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,7 +28,7 @@ public final class ClusterWatch {
     /** A change, and the watch position just after it. */
     public record Delivery(KeyChange change, int partition, WatchPosition position) {}
 
-    private record Reply(int partition, WatchOutcome.Changes changes, long bytes) {}
+    private record Reply(int partition, WatchOutcome.Changes changes, List<Revision> entries, long bytes) {}
 
     private final WatchScope scope;
     private final Bytes prefix;
@@ -81,12 +83,12 @@ public final class ClusterWatch {
     }
 
     /** @param mayBuffer whether memory is available for the changes; otherwise they are requested again later */
-    public void onReply(int partition, WatchOutcome outcome, boolean mayBuffer) {
+    public void onReply(int partition, ClientReply.Watched reply, boolean mayBuffer) {
         if (closed) {
             return;
         }
-        switch (outcome) {
-            case WatchOutcome.Changes changes -> add(partition, changes, mayBuffer);
+        switch (reply.outcome()) {
+            case WatchOutcome.Changes changes -> add(partition, changes, reply.entries(), mayBuffer);
             case WatchOutcome.NotServed rejection -> {
                 if (!rejection.problem().retryable()
                         || position.after(partition).isEmpty()) {
@@ -99,7 +101,7 @@ public final class ClusterWatch {
         }
     }
 
-    private void add(int partition, WatchOutcome.Changes changes, boolean mayBuffer) {
+    private void add(int partition, WatchOutcome.Changes changes, List<Revision> entries, boolean mayBuffer) {
         markStarted(partition);
         if (changes.changes().isEmpty()) {
             boolean isAhead = position.after(partition)
@@ -116,7 +118,7 @@ public final class ClusterWatch {
         } else {
             long bytes = changes.changes().stream().mapToLong(KeyChange::bytes).sum();
             bufferedBytes += bytes;
-            buffered.addLast(new Reply(partition, changes, bytes));
+            buffered.addLast(new Reply(partition, changes, entries, bytes));
         }
     }
 
@@ -141,7 +143,10 @@ public final class ClusterWatch {
             delivered = 0;
             pending.addLast(reply.partition());
         } else {
-            position = position.with(reply.partition(), change.revision(), change.item() + 1);
+            Revision entry = reply.entries().isEmpty()
+                    ? change.revision()
+                    : reply.entries().get(delivered - 1);
+            position = position.with(reply.partition(), entry, change.item() + 1);
         }
         return Optional.of(new Delivery(change, reply.partition(), position));
     }

@@ -156,7 +156,7 @@ public final class MessageFeed {
         }
     }
 
-    public void onReply(FeedRequest request, FeedOutcome outcome) {
+    public void onReply(FeedRequest request, FeedOutcome outcome, long nowMillis) {
         int partition = request.partition();
         PartitionState state = states.get(partition);
         switch (request) {
@@ -166,7 +166,7 @@ public final class MessageFeed {
         failing.set(partition, outcome instanceof FeedOutcome.NotServed);
         switch (outcome) {
             case FeedOutcome.Messages messages -> buffer(partition, messages);
-            case FeedOutcome.End end -> foundEnd((FeedRequest.FindEnd) request, end);
+            case FeedOutcome.End end -> foundEnd((FeedRequest.FindEnd) request, end, nowMillis);
             case FeedOutcome.NotServed(Problem problem, String detail) -> {
                 gap = problem == Problem.POSITION_GONE ? Optional.of(detail) : gap;
                 paused.set(partition);
@@ -195,10 +195,11 @@ public final class MessageFeed {
         }
     }
 
-    private void foundEnd(FeedRequest.FindEnd request, FeedOutcome.End end) {
+    private void foundEnd(FeedRequest.FindEnd request, FeedOutcome.End end, long nowMillis) {
         PartitionState state = states.get(request.partition());
         if (request.agoMillis() > 0) {
-            state.received = end.index();
+            // If this worker was paused, the leader may have counted back from too late a time, so it is asked again.
+            state.received = nowMillis - request.agoMillis() <= firstSyncMillis ? end.index() : UNKNOWN;
             return;
         }
         if (state.received == UNKNOWN) {

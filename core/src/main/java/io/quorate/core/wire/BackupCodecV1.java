@@ -29,6 +29,7 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.Restore.Stage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.backup.RestorePoint.Location;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
@@ -113,17 +114,9 @@ public final class BackupCodecV1 {
 
     static final Codec<BackupMessage> MESSAGE = union(
             "backup message kind",
-            variant(
-                    1,
-                    Round.class,
-                    f -> new Round(
-                            f.field(PLAN, Round::plan),
-                            f.field(FIXED64, Round::token),
-                            f.field(FIXED64, Round::requestedNanos),
-                            f.field(POSITIONS, Round::covered),
-                            f.field(PARTITIONS, Round::toCopy),
-                            f.field(list(MAX_ITEMS, TEXT), Round::catalogued),
-                            f.field(FLAG, Round::labelled))),
+            variant(1, Round.class, f -> round(FIXED64.as(RoundId::nanos, nanos -> new RoundId(0, nanos)), f))
+                    .when(round -> round.id().epoch() == 0),
+            variant(7, Round.class, f -> round(TransactionCodecV1.ROUND, f)),
             variant(
                     2,
                     CommitPositions.class,
@@ -168,5 +161,16 @@ public final class BackupCodecV1 {
                 f.field(ZIGZAG, FullBackup::logTimeMillis),
                 ClockOffset.NONE,
                 f.field(ZIGZAG, FullBackup::takenMillis));
+    }
+
+    private static Round round(Codec<RoundId> id, Codec.Fields<Round> f) {
+        return new Round(
+                f.field(PLAN, Round::plan),
+                f.field(FIXED64, Round::token),
+                f.field(id, Round::id),
+                f.field(POSITIONS, Round::covered),
+                f.field(PARTITIONS, Round::toCopy),
+                f.field(list(MAX_ITEMS, TEXT), Round::catalogued),
+                f.field(FLAG, Round::labelled));
     }
 }

@@ -13,6 +13,7 @@ import static io.quorate.core.wire.Codecs.NAME;
 import static io.quorate.core.wire.Codecs.PARTITION;
 import static io.quorate.core.wire.Codecs.POSITION;
 
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.Directive.Create;
@@ -109,9 +110,10 @@ final class ControlCodecV1 {
     static final Codec.Union<Message> MESSAGE = union(
             "message kind",
             variant(
-                    1,
-                    Directives.class,
-                    f -> new Directives(f.field(list(WireLimits.MAX_BATCH, DIRECTIVE), Directives::directives))),
+                            1,
+                            Directives.class,
+                            f -> new Directives(f.field(list(WireLimits.MAX_BATCH, DIRECTIVE), Directives::directives)))
+                    .when(batch -> batch.round().equals(RoundId.NONE)),
             variant(
                     2,
                     DirectiveReplies.class,
@@ -157,7 +159,13 @@ final class ControlCodecV1 {
                     MapDelta.class,
                     f -> new MapDelta(
                             f.field(LONG, MapDelta::sinceVersion),
-                            f.field(MapCodecV1.WITH_REGIONS, MapDelta::changes))));
+                            f.field(MapCodecV1.WITH_REGIONS, MapDelta::changes))),
+            variant(
+                    19,
+                    Directives.class,
+                    f -> new Directives(
+                            f.field(list(WireLimits.MAX_BATCH, DIRECTIVE), Directives::directives),
+                            f.field(TransactionCodecV1.ROUND, Directives::round))));
 
     private ControlCodecV1() {}
 }

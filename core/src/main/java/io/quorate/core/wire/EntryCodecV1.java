@@ -21,7 +21,7 @@ import java.util.List;
  * change = PUT key body | DELETE key | EXPIRE space:u8 key | RECORD_OUTCOME id:bytes body | RENEW_SESSION id:bytes body
  *        | CHECKSUM comparison | BARRIER | TIME | CLEAR | CLEAR_RANGES count bound:bytes...
  *        | PUBLISH channel:bytes message:bytes isShard:flag (partition index)?
- *        | PUT_PAGE key body | DELETE_PAGE key
+ *        | PUT_PAGE key body | DELETE_PAGE key | PUT_PREPARED revision key body
  * </pre>
  *
  * <p>A body is a {@linkplain RecordCodecV1 record} without its version and revision, and with its modification time
@@ -45,6 +45,7 @@ public final class EntryCodecV1 {
     private static final int CLEAR_RANGES = 12;
     private static final int PUT_PAGE = 13;
     private static final int DELETE_PAGE = 14;
+    private static final int PUT_PREPARED = 15;
 
     /** Two for each Redis database. */
     private static final int MAX_BOUNDS = 512;
@@ -52,7 +53,7 @@ public final class EntryCodecV1 {
     private static final int MIN_CHANGE_BYTES = 1;
     private static final int MAX_VARINT_BYTES = 10;
     private static final int MAX_ENTRY_BYTES = 8 * MAX_VARINT_BYTES;
-    private static final int MAX_CHANGE_BYTES = 5 * MAX_VARINT_BYTES;
+    private static final int MAX_CHANGE_BYTES = 7 * MAX_VARINT_BYTES;
     private static final int MAX_BYTES_PER_CHAR = 3;
 
     /** Longer encodings are not cached, because they would double the memory of entries that are in flight. */
@@ -160,6 +161,13 @@ public final class EntryCodecV1 {
 
     private static void writeChange(ByteWriter writer, Entry entry, Change change) {
         switch (change) {
+            case Change.Put(Bytes key, Record record)
+            when record.revision().index() < entry.index() -> {
+                writer.u8(PUT_PREPARED);
+                OutcomeCodecV1.writeRevision(writer, record.revision());
+                KeyCodecV1.write(writer, key);
+                RecordCodecV1.writeBody(writer, record, entry.logTimeMillis());
+            }
             case Change.Put put -> writePut(writer, PUT, entry, put.key(), put.record());
             case Change.PutPage put -> writePut(writer, PUT_PAGE, entry, put.key(), put.record());
             case Change.DeletePage delete -> {
@@ -244,6 +252,13 @@ public final class EntryCodecV1 {
         return switch (kind) {
             case PUT ->
                 new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+            case PUT_PREPARED -> {
+                Revision intent = OutcomeCodecV1.readRevision(reader);
+                if (intent.index() >= revision.index()) {
+                    throw reader.malformed("the intent " + intent + " does not precede its entry");
+                }
+                yield readChange(reader, PUT, intent, logTimeMillis);
+            }
             case DELETE -> new Change.Delete(KeyCodecV1.read(reader));
             case PUT_PAGE ->
                 new Change.PutPage(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));

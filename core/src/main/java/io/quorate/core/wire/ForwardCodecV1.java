@@ -2,13 +2,16 @@ package io.quorate.core.wire;
 
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
+import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
@@ -17,14 +20,17 @@ import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
+import io.quorate.core.transaction.TransactionReply;
+import java.util.List;
 
 /**
  * Encodes forwarded requests and their replies. This is on the hot path, so it is written by hand.
  * <pre>
  * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
  * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
- *         | RUN: request | FEED: feed
- * reply   = kind:u8 requestId (NOT_LEADER: term | others: outcome)
+ *         | RUN: request | FEED: feed | TRANSACT: partitions acks explain:flag write | STEP: round step
+ *         | SCAN_WITHOUT_TRANSACTIONS: scan
+ * reply   = kind:u8 requestId (NOT_LEADER: term | WATCHED_WITH_ENTRIES: outcome entries | others: outcome)
  * </pre>
  */
 final class ForwardCodecV1 {
@@ -36,6 +42,9 @@ final class ForwardCodecV1 {
     private static final int READ_LOCAL = 6;
     private static final int RUN = 7;
     private static final int FEED = 8;
+    private static final int TRANSACT = 9;
+    private static final int STEP = 10;
+    private static final int SCAN_WITHOUT_TRANSACTIONS = 11;
 
     private static final int WRITTEN = 1;
     private static final int READ_REPLY = 2;
@@ -44,6 +53,8 @@ final class ForwardCodecV1 {
     private static final int WATCHED = 5;
     private static final int RAN = 6;
     private static final int FED = 7;
+    private static final int STEPPED = 8;
+    private static final int WATCHED_WITH_ENTRIES = 9;
 
     private ForwardCodecV1() {}
 
@@ -53,10 +64,20 @@ final class ForwardCodecV1 {
                 boolean hasOptions = write.acks() != WriteRequest.AS_THE_CLUSTER || write.explain();
                 head(writer, hasOptions ? WRITE_WITH_OPTIONS : WRITE, request);
                 if (hasOptions) {
-                    writer.nonNegative(write.acks());
-                    writer.flag(write.explain());
+                    writeOptions(writer, write);
                 }
                 CommandCodecV1.writeRequest(writer, write);
+            }
+            case ClientRequest.Transact(WriteRequest write, int partitions) -> {
+                head(writer, TRANSACT, request);
+                writer.nonNegative(partitions);
+                writeOptions(writer, write);
+                CommandCodecV1.writeRequest(writer, write);
+            }
+            case ClientRequest.Step step -> {
+                head(writer, STEP, request);
+                TransactionCodecV1.ROUND.write(writer, step.round());
+                TransactionCodecV1.REQUEST.write(writer, step.request());
             }
             case ClientRequest.Read(ReadRequest read) -> {
                 head(writer, read.consistency() == Consistency.LOCAL ? READ_LOCAL : READ, request);
@@ -70,8 +91,8 @@ final class ForwardCodecV1 {
                 head(writer, FEED, request);
                 PubSubCodecV1.request(feed.partition()).write(writer, feed);
             }
-            case ClientRequest.Scan(ScanRequest scan) -> {
-                head(writer, SCAN, request);
+            case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions) -> {
+                head(writer, avoidsTransactions ? SCAN_WITHOUT_TRANSACTIONS : SCAN, request);
                 ScanCodecV1.request(scan.partition()).write(writer, scan);
             }
             case ClientRequest.Watch(WatchRequest watch) -> {
@@ -79,6 +100,17 @@ final class ForwardCodecV1 {
                 WatchCodecV1.request(watch.partition()).write(writer, watch);
             }
         }
+    }
+
+    private static void writeOptions(ByteWriter writer, WriteRequest write) {
+        writer.nonNegative(write.acks());
+        writer.flag(write.explain());
+    }
+
+    private static WriteRequest readWithOptions(ByteReader reader) {
+        int acks = reader.nonNegativeInt();
+        boolean explain = reader.flag();
+        return CommandCodecV1.readRequest(reader).withAcks(acks).explained(explain);
     }
 
     static ForwardedRequest readRequest(ByteReader reader) {
@@ -94,17 +126,23 @@ final class ForwardCodecV1 {
     private static ClientRequest readRequest(ByteReader reader, int kind, int partition) {
         return switch (kind) {
             case WRITE -> new ClientRequest.Write(CommandCodecV1.readRequest(reader));
-            case WRITE_WITH_OPTIONS -> {
-                int acks = reader.nonNegativeInt();
-                boolean explain = reader.flag();
-                yield new ClientRequest.Write(
-                        CommandCodecV1.readRequest(reader).withAcks(acks).explained(explain));
+            case WRITE_WITH_OPTIONS -> new ClientRequest.Write(readWithOptions(reader));
+            case TRANSACT -> {
+                int partitions = reader.nonNegativeInt();
+                if (!Partitioning.isValid(partitions)) {
+                    throw reader.malformed("invalid number of partitions " + partitions);
+                }
+                yield new ClientRequest.Transact(readWithOptions(reader), partitions);
             }
+            case STEP ->
+                new ClientRequest.Step(
+                        partition, TransactionCodecV1.ROUND.read(reader), TransactionCodecV1.REQUEST.read(reader));
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
             case RUN -> new ClientRequest.Run(RunCodecV1.readRequest(reader, partition));
             case FEED -> new ClientRequest.Feed(PubSubCodecV1.request(partition).read(reader));
-            case SCAN -> new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader));
+            case SCAN, SCAN_WITHOUT_TRANSACTIONS ->
+                new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader), kind != SCAN);
             case WATCH ->
                 new ClientRequest.Watch(WatchCodecV1.request(partition).read(reader));
             default -> throw reader.unknown("forwarded request kind", kind);
@@ -136,6 +174,11 @@ final class ForwardCodecV1 {
                 replyHead(writer, RAN, requestId);
                 RunCodecV1.writeOutcome(writer, outcome);
             }
+            case ClientReply.Stepped(RoundId round, TransactionReply reply) -> {
+                replyHead(writer, STEPPED, requestId);
+                TransactionCodecV1.ROUND.write(writer, round);
+                TransactionCodecV1.REPLY.write(writer, reply);
+            }
             case ClientReply.Polled(FeedOutcome outcome) -> {
                 replyHead(writer, FED, requestId);
                 PubSubCodecV1.OUTCOME.write(writer, outcome);
@@ -144,9 +187,12 @@ final class ForwardCodecV1 {
                 replyHead(writer, SCANNED, requestId);
                 ScanCodecV1.OUTCOME.write(writer, outcome);
             }
-            case ClientReply.Watched(WatchOutcome outcome) -> {
-                replyHead(writer, WATCHED, requestId);
+            case ClientReply.Watched(WatchOutcome outcome, List<Revision> entries) -> {
+                replyHead(writer, entries.isEmpty() ? WATCHED : WATCHED_WITH_ENTRIES, requestId);
                 WatchCodecV1.OUTCOME.write(writer, outcome);
+                if (!entries.isEmpty()) {
+                    WatchCodecV1.ENTRIES.write(writer, entries);
+                }
             }
         }
     }
@@ -164,9 +210,13 @@ final class ForwardCodecV1 {
             case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
             case RAN -> new ClientReply.Executed(RunCodecV1.readOutcome(reader));
+            case STEPPED ->
+                new ClientReply.Stepped(TransactionCodecV1.ROUND.read(reader), TransactionCodecV1.REPLY.read(reader));
             case FED -> new ClientReply.Polled(PubSubCodecV1.OUTCOME.read(reader));
             case SCANNED -> new ClientReply.Scanned(ScanCodecV1.OUTCOME.read(reader));
             case WATCHED -> new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader));
+            case WATCHED_WITH_ENTRIES ->
+                new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader), WatchCodecV1.ENTRIES.read(reader));
             default -> throw reader.unknown("forwarded reply kind", kind);
         };
     }

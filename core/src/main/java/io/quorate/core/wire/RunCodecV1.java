@@ -24,7 +24,7 @@ import java.util.Optional;
  * by hand.
  *
  * <pre>
- * request = partitions database maxValueBytes writes:flag count unit... count script... after? attempt? wait?
+ * request = partitions database maxValueBytes flags:u8 count unit... count script... after? attempt? wait?
  * unit    = isTransaction:flag (command | count command... count (key revision)...)
  * command = count bytes...
  * script  = sha1:bytes source:bytes?
@@ -44,6 +44,9 @@ import java.util.Optional;
 public final class RunCodecV1 {
 
     private static final int VERSION = 1;
+    private static final int WRITES = 1;
+    private static final int SPANS_PARTITIONS = 2;
+
     private static final int DONE = 1;
     private static final int NOT_SERVED = 2;
     private static final int UNKNOWN = 3;
@@ -59,7 +62,7 @@ public final class RunCodecV1 {
         writer.nonNegative(request.partitions());
         writer.nonNegative(request.database());
         writer.nonNegative(request.maxValueBytes());
-        writer.flag(request.writes());
+        writer.u8((request.writes() ? WRITES : 0) | (request.spansPartitions() ? SPANS_PARTITIONS : 0));
         writer.list(request.units(), RunRequest.MAX_UNITS, RunCodecV1::writeUnit);
         writer.list(request.scripts(), MAX, (_, script) -> {
             writer.bytes(script.sha1(), MAX);
@@ -87,9 +90,14 @@ public final class RunCodecV1 {
         int partitions = reader.nonNegativeInt();
         int database = reader.nonNegativeInt();
         int maxValueBytes = reader.nonNegativeInt();
-        boolean writes = reader.flag();
+        int flags = reader.u8();
+        boolean spans = (flags & SPANS_PARTITIONS) != 0;
         List<Unit> units = reader.list(RunRequest.MAX_UNITS, 1, RunCodecV1::readUnit);
-        if (!Partitioning.isValid(partitions) || database >= Databases.COUNT || units.isEmpty()) {
+        if (!Partitioning.isValid(partitions)
+                || database >= Databases.COUNT
+                || units.isEmpty()
+                || flags > (WRITES | SPANS_PARTITIONS)
+                || (spans && (units.size() > 1 || database > 0))) {
             throw reader.malformed("invalid Redis request");
         }
         return new RunRequest(
@@ -97,7 +105,7 @@ public final class RunCodecV1 {
                 partitions,
                 database,
                 maxValueBytes,
-                writes,
+                (flags & WRITES) != 0,
                 units,
                 reader.list(
                         MAX,
@@ -109,7 +117,8 @@ public final class RunCodecV1 {
                         ? Optional.of(new RunRequest.Attempt(
                                 reader.fixed64(), reader.nonNegativeInt(), reader.nonNegative(), reader.flag()))
                         : Optional.empty(),
-                reader.flag() ? Optional.of(readWait(reader, units)) : Optional.empty());
+                reader.flag() ? Optional.of(readWait(reader, units)) : Optional.empty(),
+                spans);
     }
 
     private static RunRequest.Wait readWait(ByteReader reader, List<Unit> units) {

@@ -21,10 +21,12 @@ import io.quorate.api.KeyChange.Deleted;
 import io.quorate.api.KeyChange.Expired;
 import io.quorate.api.KeyChange.Put;
 import io.quorate.api.Limits;
+import io.quorate.api.Revision;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchOutcome.Changes;
 import io.quorate.api.WatchOutcome.NotServed;
 import io.quorate.api.WatchRequest;
+import java.util.List;
 import java.util.function.Function;
 
 /** The layouts of watch requests and their outcomes. */
@@ -51,6 +53,8 @@ final class WatchCodecV1 {
                     2,
                     NotServed.class,
                     f -> new NotServed(f.field(PROBLEM, NotServed::problem), f.field(TEXT, NotServed::detail))));
+
+    static final Codec<List<Revision>> ENTRIES = list(MAX_CHANGES, REVISION);
 
     private interface ChangeConstructor<C, V> {
         C create(Bytes key, V payload, int item, long logTimeMillis);

@@ -1,6 +1,5 @@
 package io.quorate.core.worker;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
@@ -85,14 +84,9 @@ final class BlockedClients {
             .thenComparingLong(client -> client.requestId));
     private long bytes;
 
-    /** Starts at a pseudorandom number, so that it collides with no request ID of a client or of another incarnation. */
-    private long lastSentId;
-
     BlockedClients(WorkerContext context, Gateway gateway) {
         this.context = context;
         this.gateway = gateway;
-        this.lastSentId =
-                Bytes.utf8(context.self.disk() + "/" + context.incarnation).hash(1) >>> 2;
     }
 
     void add(long requestId, String user, RunRequest request, long requestTimeoutNanos) {
@@ -180,7 +174,7 @@ final class BlockedClients {
 
     private void send(Client client) {
         gateway.abandon(client.sentId);
-        client.sentId = ++lastSentId;
+        client.sentId = gateway.nextRequestId();
         client.sentStep = client.isWoken ? Wait.Step.ATTEMPT : Wait.Step.RENEW;
         client.sentTerm = gateway.term(client.request.partition());
         client.sentNanos = context.nanos();
@@ -230,7 +224,7 @@ final class BlockedClients {
         gateway.abandon(client.sentId);
         end(client, outcome);
         gateway.submit(
-                ++lastSentId,
+                gateway.nextRequestId(),
                 client.user,
                 client.request.as(new Wait(Wait.Step.LEAVE, client.requestId, client.ticket)),
                 context.nanos() + LEAVE_TIMEOUT_NANOS,

@@ -70,7 +70,8 @@ final class Freshness {
                     ClientReply.Executed _,
                     ClientReply.Scanned _,
                     ClientReply.Watched _,
-                    ClientReply.Polled _ -> {}
+                    ClientReply.Polled _,
+                    ClientReply.Stepped _ -> {}
         }
     }
 

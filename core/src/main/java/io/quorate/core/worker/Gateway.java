@@ -8,6 +8,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
@@ -21,6 +22,7 @@ import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LeaderCalls;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.worker.GatewayRequest.Location;
@@ -77,6 +79,9 @@ final class Gateway {
     /** When to look for Redis requests whose replies are overdue. */
     private long nextResendNanos = Long.MAX_VALUE;
 
+    /** Starts at a pseudorandom number, so that it collides with no request ID of a client or of another incarnation. */
+    private long lastRequestId;
+
     private ClusterMap map = ClusterMap.EMPTY;
 
     private @Nullable Partitioning partitioning;
@@ -86,6 +91,8 @@ final class Gateway {
     Gateway(WorkerContext context, Replicas replicas) {
         this.context = context;
         this.replicas = replicas;
+        this.lastRequestId =
+                Bytes.utf8(context.self.disk() + "/" + context.incarnation).hash(1) >>> 2;
         this.freshness = new Freshness(context);
         this.slots = new RetrySlots(context.self, context.incarnation);
         this.inFlight = new InFlightLimiter(context.settings.requestBytes());
@@ -224,8 +231,27 @@ final class Gateway {
     /** Submits a Redis request whose outcome goes to the callback, which may run before this returns. */
     void submit(long requestId, String user, RunRequest run, long deadlineNanos, Consumer<RunOutcome> callback) {
         var request = new GatewayRequest(requestId, new ClientRequest.Run(run), context.nanos(), deadlineNanos);
-        request.callback = callback;
+        request.callback = reply -> callback.accept(((ClientReply.Executed) reply).outcome());
         submit(request, user);
+    }
+
+    /** Submits the request of a leader on this worker. */
+    void submit(LeaderCalls.Call call) {
+        var step = new ClientRequest.Step(call.partition(), context.round(), call.request());
+        var request = new GatewayRequest(nextRequestId(), step, context.nanos(), call.deadlineNanos());
+        request.callback = reply -> {
+            ClientReply.Stepped stepped = (ClientReply.Stepped) reply;
+            if (context.rules.observesRounds()) {
+                context.observe(stepped.round());
+            }
+            call.callback().accept(stepped.reply());
+        };
+        submit(request, "");
+    }
+
+    /** Returns an ID for a request that no client has sent. */
+    long nextRequestId() {
+        return ++lastRequestId;
     }
 
     /** Whether a request may change something even if it is abandoned now. */
@@ -287,8 +313,14 @@ final class Gateway {
             reject(request, Problem.NOT_READY, tooFewWorkersDetail());
             return;
         }
-        if (partitioning != null && !request.isSinglePartition(partitioning)) {
-            reject(request, Problem.BAD_REQUEST, "all keys of an atomic write must be in the same partition");
+        if (partitioning != null
+                && !request.isSinglePartition(partitioning, map.partitions())
+                && context.level() < FeatureLevel.V0_3) {
+            reject(
+                    request,
+                    Problem.NOT_READY,
+                    "transactions across partitions need every node to run release 0.3.0 or later;"
+                            + " retry after the upgrade, or give the keys the same hash tag");
             return;
         }
         Optional<Member> leader = route.flatMap(PartitionRoute::leader);
@@ -332,7 +364,7 @@ final class Gateway {
         waiting.remove(request.requestId);
         request.moveTo(new Location.Forwarded(worker, route.term()), context.nanos());
         request.forwardedNanos = context.nanos();
-        if (request.request instanceof ClientRequest.Run) {
+        if (request.isResent()) {
             resendBy(context.nanos() + RESEND_NANOS);
         }
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
@@ -398,7 +430,8 @@ final class Gateway {
             case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
             case ClientReply.Executed(RunOutcome outcome) -> completeRun(request, outcome);
-            case ClientReply.Scanned _, ClientReply.Watched _, ClientReply.Polled _ -> finish(request, response);
+            case ClientReply.Scanned _, ClientReply.Watched _, ClientReply.Polled _, ClientReply.Stepped _ ->
+                finish(request, response);
         }
     }
 
@@ -439,7 +472,7 @@ final class Gateway {
     private void resendOverdue(long now) {
         nextResendNanos = Long.MAX_VALUE;
         for (GatewayRequest request : requests.values()) {
-            if (request.request instanceof ClientRequest.Run && request.location instanceof Location.Forwarded) {
+            if (request.isResent() && request.location instanceof Location.Forwarded) {
                 if (request.forwardedNanos + RESEND_NANOS <= now) {
                     retryOnNextLeader(request, now);
                 } else {
@@ -533,8 +566,8 @@ final class Gateway {
     }
 
     private void respond(GatewayRequest request, ClientReply response) {
-        if (request.callback != null && response instanceof ClientReply.Executed(RunOutcome outcome)) {
-            request.callback.accept(outcome);
+        if (request.callback != null) {
+            request.callback.accept(response);
         } else {
             context.emit(new Effect.Respond(request.requestId, response));
         }

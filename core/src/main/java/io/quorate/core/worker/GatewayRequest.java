@@ -64,11 +64,14 @@ final class GatewayRequest {
     /** Why a leader last rejected the Redis request, which is retried until its deadline. */
     Optional<RunOutcome> lastRejection = Optional.empty();
 
-    /** Receives the outcome of a Redis request in place of the client. */
-    @Nullable Consumer<RunOutcome> callback;
+    /** Receives the reply in place of the client. */
+    @Nullable Consumer<ClientReply> callback;
 
     private int partition = -1;
     private boolean isChecked;
+
+    /** The number of partitions if the request is a write to several of them; otherwise 0. */
+    private int spannedOf;
 
     Location location = new Location.Waiting(0);
 
@@ -123,9 +126,12 @@ final class GatewayRequest {
     }
 
     /** Cached, because the check is expensive for many keys. */
-    boolean isSinglePartition(Partitioning partitioning) {
-        isChecked = isChecked || request.isSinglePartition(partitioning);
-        return isChecked;
+    boolean isSinglePartition(Partitioning partitioning, int partitions) {
+        if (!isChecked) {
+            isChecked = true;
+            spannedOf = request.isSinglePartition(partitioning) ? 0 : partitions;
+        }
+        return spannedOf == 0;
     }
 
     /** Converts the timings in a leader's reply to this worker's clock, assuming symmetric network latency. */
@@ -144,14 +150,20 @@ final class GatewayRequest {
                 .orElse(response);
     }
 
-    /** Whether the request only waits, or only changes what its client waits for. */
-    boolean isWatch() {
+    /** Whether the request only waits, only changes what its client waits for, or is a step of a transaction. */
+    boolean isLightweight() {
         return request instanceof ClientRequest.Watch
                 || request instanceof ClientRequest.Feed
+                || request instanceof ClientRequest.Step
                 || (request instanceof ClientRequest.Run(RunRequest run)
                         && run.waiting()
                                 .filter(wait -> wait.step() != RunRequest.Wait.Step.ATTEMPT)
                                 .isPresent());
+    }
+
+    /** Whether the request is sent again if its reply is overdue. */
+    boolean isResent() {
+        return request instanceof ClientRequest.Run || request instanceof ClientRequest.Step;
     }
 
     boolean isWrite() {
@@ -161,6 +173,9 @@ final class GatewayRequest {
 
     /** Returns the current attempt for a leader. Scripts are sent to another worker only once it has asked for them. */
     ClientRequest attempt(boolean isLocal) {
+        if (spannedOf > 0 && request instanceof ClientRequest.Write(WriteRequest write)) {
+            return new ClientRequest.Transact(write, spannedOf);
+        }
         return request instanceof ClientRequest.Run(RunRequest run)
                 ? new ClientRequest.Run(
                         run.sentAs(slot.map(first -> mayBeInLog ? first.retry() : first), isLocal || sendsScripts))

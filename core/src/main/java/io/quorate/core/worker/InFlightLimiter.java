@@ -20,8 +20,8 @@ final class InFlightLimiter {
 
     /** Counts the request, or returns why it is rejected. A write of any size is admitted if no other is in flight. */
     Optional<String> acquire(GatewayRequest request) {
-        int count = request.isWatch() ? watches : requests;
-        int limit = request.isWatch() ? MAX_WATCHES : MAX_REQUESTS;
+        int count = request.isLightweight() ? watches : requests;
+        int limit = request.isLightweight() ? MAX_WATCHES : MAX_REQUESTS;
         if (count >= limit) {
             return Optional.of("this worker has " + limit + " requests in flight");
         }
@@ -37,8 +37,8 @@ final class InFlightLimiter {
     }
 
     private void change(GatewayRequest request, int delta) {
-        watches += request.isWatch() ? delta : 0;
-        requests += request.isWatch() ? 0 : delta;
+        watches += request.isLightweight() ? delta : 0;
+        requests += request.isLightweight() ? 0 : delta;
         bytes += delta * request.bytes;
     }
 }

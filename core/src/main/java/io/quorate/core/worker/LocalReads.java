@@ -52,14 +52,27 @@ final class LocalReads {
             gateway.submit(requestId, read, deadlineNanos);
             return;
         }
-        read(request, outcome -> respond(requestId, outcome), () -> readRemotely(requestId, request, deadlineNanos));
+        boolean isBound = request.consistency() == Consistency.BOUNDED
+                || !request.minRevision().equals(Revision.NONE);
+        read(
+                request,
+                isBound,
+                outcome -> respond(requestId, outcome),
+                () -> readRemotely(requestId, request, deadlineNanos));
     }
 
-    /** Serves the read locally if possible, and otherwise runs the fallback. */
-    void read(ReadRequest request, Consumer<ReadOutcome> response, Runnable fallback) {
+    /**
+     * Serves the read locally if possible, and otherwise runs the fallback.
+     *
+     * @param isBound whether the result must reflect all transactions that have committed at the replica's position
+     */
+    void read(ReadRequest request, boolean isBound, Consumer<ReadOutcome> response, Runnable fallback) {
         gateway.partitionOf(request.key())
                 .flatMap(replicas::find)
                 .filter(this::isReadable)
+                .filter(roles -> !isBound
+                        || !context.rules.readsWaitForIntents()
+                        || !roles.replica().transactions().mayHide(request.key()))
                 .map(this::view)
                 .filter(view -> Freshness.satisfies(request, Positions.revision(view.applied()), view.stalenessNanos()))
                 .ifPresentOrElse(view -> lookUp(request, view, response, fallback), fallback);

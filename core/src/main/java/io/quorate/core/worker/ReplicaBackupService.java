@@ -2,6 +2,7 @@ package io.quorate.core.worker;
 
 import io.quorate.core.backup.Restore;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
@@ -24,6 +25,9 @@ public final class ReplicaBackupService {
     /** Makes the leaders stream their entries ({@link Effect.BackUp}) and report their commit positions. */
     public void round(BackupMessage.Round round) {
         context.backedUp = round.covered();
+        if (round.id().epoch() > 0) {
+            context.observe(round.id());
+        }
         replicas.all()
                 .forEach(roles -> roles.leader()
                         .filter(Leader::isEstablished)
@@ -61,17 +65,20 @@ public final class ReplicaBackupService {
                 .isPresent();
     }
 
-    /** Whether the replica's log reaches the restore position or has an unapplied put. */
+    /** Whether the replica's log reaches the restore position or has an unapplied put or an open transaction. */
     public boolean logConflictsWith(Restore restore, int partition) {
         return replica(partition)
-                .filter(held -> held.log().last().index() >= restore.position().index() || hasUnappliedKey(held))
+                .filter(held -> held.log().last().index() >= restore.position().index()
+                        || hasUnappliedKey(held)
+                        || !held.transactions().isEmpty())
                 .isPresent();
     }
 
     private static boolean hasUnappliedKey(Replica replica) {
         return replica.log().from(replica.table().applied().index() + 1, Long.MAX_VALUE).stream()
                 .flatMap(entry -> entry.changes().stream())
-                .anyMatch(Change.Put.class::isInstance);
+                .anyMatch(change -> change instanceof Change.Put
+                        || (change instanceof Change.RenewSession renew && IdempotencyIds.isTransactionId(renew.id())));
     }
 
     private Optional<Replica> replica(int partition) {

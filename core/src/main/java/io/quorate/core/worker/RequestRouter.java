@@ -37,7 +37,7 @@ final class RequestRouter implements Responder {
         if (request.request() instanceof ClientRequest.Read(ReadRequest read)
                 && read.consistency() == Consistency.LOCAL) {
             localReads.read(
-                    read, outcome -> respond(origin, new ClientReply.Read(outcome)), () -> notLeader(origin, 0));
+                    read, true, outcome -> respond(origin, new ClientReply.Read(outcome)), () -> notLeader(origin, 0));
             return;
         }
         Optional<ReplicaRoles> replica = replicas.find(request.partition());

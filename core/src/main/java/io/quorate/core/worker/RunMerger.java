@@ -47,7 +47,10 @@ final class RunMerger {
 
     /** Submits the request to the gateway, at the latest in the next {@link #flush}. */
     void add(long requestId, String user, RunRequest request, long deadlineNanos) {
-        if (!request.scripts().isEmpty() || request.after().isPresent() || request.bytes() > MAX_REQUEST_BYTES) {
+        if (request.spansPartitions()
+                || !request.scripts().isEmpty()
+                || request.after().isPresent()
+                || request.bytes() > MAX_REQUEST_BYTES) {
             gateway.submit(requestId, user, new ClientRequest.Run(request), deadlineNanos);
             return;
         }

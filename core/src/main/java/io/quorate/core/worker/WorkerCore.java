@@ -3,6 +3,8 @@ package io.quorate.core.worker;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.activity.SlowRequests;
+import io.quorate.core.activity.TransactionCounts;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -48,6 +50,9 @@ import java.util.TreeMap;
  * later than {@link #wakeAtNanos}.
  */
 public final class WorkerCore {
+    /** How often the leaders of this worker can answer each other in one iteration. */
+    private static final int MAX_LOCAL_ROUNDS = 16;
+
     private final WorkerContext context;
     private final Replicas replicas = new Replicas();
     private final Gateway gateway;
@@ -129,8 +134,12 @@ public final class WorkerCore {
     public void received(String from, Message message, Now now) {
         context.at(now);
         switch (message) {
-            case Message.Directives batch ->
+            case Message.Directives batch -> {
+                if (context.rules.observesRoundOfDirectives()) {
+                    context.observe(batch.round());
+                }
                 batch.directives().forEach(directive -> directives.execute(from, directive));
+            }
             case Message.MapChanged changed -> gateway.map(changed.map());
             case Message.MapDelta(long since, ClusterMap changes) -> {
                 if (since <= map().version() && map().version() < changes.version()) {
@@ -228,6 +237,11 @@ public final class WorkerCore {
         Pull pull = new Pull(context, replicas, requestId);
         pulls.put(requestId, pull);
         pull.start();
+    }
+
+    /** The latest backup round that this worker has heard of. */
+    public RoundId round() {
+        return context.round();
     }
 
     public ReplicaBackupService backup(Now now) {
@@ -366,9 +380,19 @@ public final class WorkerCore {
             Optional.ofNullable(pulls.get(compared.comparison())).ifPresent(pull -> pull.ended(compared));
         }
         pulls.values().removeIf(Pull::poll);
-        context.takeTouched()
-                .forEach(partition ->
-                        replicas.find(partition).flatMap(ReplicaRoles::leader).ifPresent(Leader::flush));
+        int rounds = 0;
+        do {
+            for (; !context.calls.isEmpty() && rounds < MAX_LOCAL_ROUNDS; rounds++) {
+                context.calls.drain(gateway::submit);
+            }
+            context.takeTouched()
+                    .forEach(partition -> replicas.find(partition)
+                            .flatMap(ReplicaRoles::leader)
+                            .ifPresent(Leader::flush));
+        } while (!context.calls.isEmpty() && rounds < MAX_LOCAL_ROUNDS);
+        if (!context.calls.isEmpty()) {
+            context.wakeBy(context.nanos());
+        }
         context.scripts.endIteration();
         return context.drain();
     }
@@ -410,6 +434,14 @@ public final class WorkerCore {
     /** Returns the slowest recent requests that this worker sent to leaders, slowest first. */
     public List<SlowRequests.Request> slowRequests(Now now) {
         return gateway.slowRequests().recent(now.monotonicNanos());
+    }
+
+    public TransactionCounts.Totals transactions(Now now) {
+        context.at(now);
+        return replicas.all().stream()
+                .flatMap(replica -> replica.leader().stream())
+                .map(Leader::transactions)
+                .reduce(context.transactions.totals(), TransactionCounts.Totals::plus);
     }
 
     /** Takes reports of all replicas held. */

@@ -37,7 +37,18 @@ final class TrafficHistoryTest {
             samples.put(
                     worker,
                     new TrafficHistory.Received(
-                            new WorkerSample(incarnation, totals, 0, 0, 0, 0, 0, Optional.empty(), redis), now));
+                            new WorkerSample(
+                                    incarnation,
+                                    totals,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    Optional.empty(),
+                                    redis,
+                                    TransactionCounts.Totals.NONE),
+                            now));
         }
         history.add(traffic.keySet(), samples, now);
     }

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MergedScanTest {
@@ -30,6 +32,9 @@ final class MergedScanTest {
     private final List<TreeSet<Bytes>> partitions = new ArrayList<>();
     private int valueBytes = 1;
     private int requests;
+
+    /** Whether a transaction changes all keys before each request. */
+    private boolean isChanging;
 
     private void spread(int count, int keys, Random random) {
         for (int i = 0; i < count; i++) {
@@ -50,12 +55,20 @@ final class MergedScanTest {
         Optional<Bytes> next = page.size() == wanted.size() ? Optional.empty() : Optional.of(wanted.get(page.size()));
         List<KeyedRecord> records = page.stream().map(this::record).toList();
         boolean count = request.detail() == ScanDetail.COUNT;
-        return new ScanOutcome.Page(count ? List.of() : records, records.size(), next, SERVED);
+        return new ScanOutcome.Page(
+                count ? List.of() : records,
+                records.size(),
+                next,
+                new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, revision()));
+    }
+
+    private Revision revision() {
+        return new Revision(1, isChanging ? requests : 1);
     }
 
     private KeyedRecord record(Bytes key) {
         Value value = Value.json("v".repeat(valueBytes));
-        return new KeyedRecord(key, new Record(value, new Revision(1, 1), 0, Record.NEVER, ""));
+        return new KeyedRecord(key, new Record(value, revision(), 0, Record.NEVER, ""));
     }
 
     /** Replies to requests in random order until the scan finishes. */
@@ -123,6 +136,40 @@ final class MergedScanTest {
 
         assertThat(rows).containsExactly("p:", "p:a", "p:a:", "p:a;", "p:b/", "p:b0", "p:c/");
         assertThat(requests).isLessThan(50);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 1, 700, 3",
+        "8, 1, 700, 3",
+        "64, 1, 700, 3",
+        "1, 20000, 300, 6",
+        "32, 20000, 300, 6",
+        "64, 600000, 70, 70"
+    })
+    void aPageShowsOneStateOfEachPartition(int count, int bytes, int keys, int maxPages) {
+        Random random = new Random(count);
+        isChanging = true;
+        valueBytes = bytes;
+        spread(count, keys / 2, random);
+        IntStream.range(0, keys / 2).forEach(i -> partitions.get(i % 2 % count).add(Bytes.utf8("k%05dx".formatted(i))));
+        List<List<KeyedRecord>> pages = new ArrayList<>();
+        for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent(); ) {
+            MergedScan scan = new MergedScan(count, Bytes.EMPTY, from.get(), 300, ScanDetail.VALUES);
+            run(scan, random);
+            pages.add(scan.records());
+            from = scan.next();
+            for (TreeSet<Bytes> partition : partitions) {
+                assertThat(scan.records().stream()
+                                .filter(each -> partition.contains(each.key()))
+                                .map(each -> each.record().revision())
+                                .distinct())
+                        .hasSizeLessThan(2);
+            }
+        }
+
+        assertThat(pages.stream().flatMap(List::stream).map(KeyedRecord::key)).isEqualTo(all(""));
+        assertThat(pages.size()).isLessThanOrEqualTo(maxPages);
     }
 
     private List<Bytes> all(String prefix) {

@@ -10,6 +10,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
+import io.quorate.core.message.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,8 @@ class ClusterWatchTest {
     }
 
     private void replyToAll(ClusterWatch watch) {
-        watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), true));
+        watch.nextRequests()
+                .forEach(request -> watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), true));
     }
 
     @Test
@@ -77,7 +79,7 @@ class ClusterWatchTest {
                 .allMatch(request -> request.after().isEmpty() && request.waitMillis() == 0);
         for (WatchRequest request : requests) {
             assertThat(watch.hasStarted()).isFalse();
-            watch.onReply(request.partition(), reply(request), true);
+            watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), true);
         }
         assertThat(watch.hasStarted()).isTrue();
         assertThat(watch.position().after(2)).contains(new Revision(1, 1));
@@ -99,7 +101,7 @@ class ClusterWatchTest {
                     open.addAll(watch.nextRequests());
                     if (!open.isEmpty()) {
                         WatchRequest request = open.remove(random.nextInt(open.size()));
-                        watch.onReply(request.partition(), reply(request), true);
+                        watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), true);
                     }
                 }
                 case 2 -> watch.next().ifPresent(given -> shown.add(given.change()));
@@ -121,7 +123,7 @@ class ClusterWatchTest {
 
     private void drain(ClusterWatch watch, List<KeyChange> shown, List<WatchRequest> open) {
         for (int round = 0; round < 2_000; round++) {
-            open.forEach(request -> watch.onReply(request.partition(), reply(request), true));
+            open.forEach(request -> watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), true));
             open.clear();
             for (var next = watch.next(); next.isPresent(); next = watch.next()) {
                 shown.add(next.get().change());
@@ -134,7 +136,10 @@ class ClusterWatchTest {
     void anUnavailablePartitionIsRetried() {
         ClusterWatch watch = watch(Optional.of(started().position()));
         WatchRequest first = watch.nextRequests().getFirst();
-        watch.onReply(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
+        watch.onReply(
+                first.partition(),
+                new ClientReply.Watched(new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads")),
+                true);
         assertThat(watch.nextRequests()).isEmpty();
         assertThat(watch.failure()).isEmpty();
         watch.retry();
@@ -145,7 +150,10 @@ class ClusterWatchTest {
     void aWatchFailsIfAPartitionFailsBeforeReportingItsPosition() {
         ClusterWatch watch = watch(Optional.empty());
         WatchRequest first = watch.nextRequests().getFirst();
-        watch.onReply(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
+        watch.onReply(
+                first.partition(),
+                new ClientReply.Watched(new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads")),
+                true);
         assertThat(watch.failure()).isPresent();
         assertThat(watch.nextRequests()).isEmpty();
     }
@@ -154,7 +162,7 @@ class ClusterWatchTest {
     void aCompactedPositionFailsTheWatch() {
         ClusterWatch watch = started();
         watch.nextRequests();
-        watch.onReply(3, new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"), true);
+        watch.onReply(3, new ClientReply.Watched(new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept")), true);
         assertThat(watch.failure()).get().returns(Problem.POSITION_GONE, WatchOutcome.NotServed::problem);
     }
 
@@ -169,7 +177,7 @@ class ClusterWatchTest {
         append(1, 3);
         ClusterWatch watch = watch(Optional.of(started().position().with(1, new Revision(1, 1), 2)));
         watch.nextRequests();
-        watch.onReply(1, new WatchOutcome.Changes(List.of(), Revision.NONE, "w1"), true);
+        watch.onReply(1, new ClientReply.Watched(new WatchOutcome.Changes(List.of(), Revision.NONE, "w1")), true);
         assertThat(watch.position().items(1)).isEqualTo(2);
     }
 
@@ -182,7 +190,8 @@ class ClusterWatchTest {
                 append(partition, 1);
             }
         }
-        watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), true));
+        watch.nextRequests()
+                .forEach(request -> watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), true));
         assertThat(watch.bufferedBytes())
                 .isGreaterThan(ClusterWatch.MAX_BUFFERED_BYTES)
                 .isLessThan(ClusterWatch.MAX_BUFFERED_BYTES + 400_000);
@@ -197,7 +206,8 @@ class ClusterWatchTest {
     void changesThatCannotBeBufferedAreRequestedAgain() {
         append(1, 1);
         ClusterWatch watch = watch(Optional.of(started().position().with(1, Revision.NONE, 0)));
-        watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), false));
+        watch.nextRequests()
+                .forEach(request -> watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), false));
         assertThat(watch.next()).isEmpty();
         assertThat(watch.hasStarted()).isTrue();
         watch.retry();
@@ -210,7 +220,7 @@ class ClusterWatchTest {
         ClusterWatch watch = watch(Optional.of(started().position().with(1, Revision.NONE, 0)));
         List<WatchRequest> open = watch.nextRequests();
         watch.close();
-        open.forEach(request -> watch.onReply(request.partition(), reply(request), true));
+        open.forEach(request -> watch.onReply(request.partition(), new ClientReply.Watched(reply(request)), true));
         assertThat(watch.bufferedBytes()).isZero();
         assertThat(watch.nextRequests()).isEmpty();
     }

@@ -111,6 +111,19 @@ class MessageFeedTest {
     }
 
     @Test
+    void aStartThatTheLeaderMayHaveLookedUpTooLateIsRequestedAgain() {
+        sync();
+        reply(new FindEnd(0, 0), new End(0, 10));
+        reply(new FindEnd(1, 0), NO_LEADER);
+        feed.retry();
+        step();
+
+        nowMillis = 3_000;
+        reply(new FindEnd(1, FeedRequest.REPLY_TIMEOUT_MILLIS), new End(7, 7));
+        assertThat(open).containsExactly(poll(0, 10), new FindEnd(1, 3_000 + FeedRequest.REPLY_TIMEOUT_MILLIS));
+    }
+
+    @Test
     void anEndThatWasReadAfterTheConfirmationIsNotUsedAsAPosition() {
         sync();
         reply(new FindEnd(1, 0), NO_LEADER);
@@ -153,7 +166,7 @@ class MessageFeedTest {
     private void reply(FeedRequest request, FeedOutcome outcome) {
         assertThat(open).contains(request);
         open.remove(request);
-        feed.onReply(request, outcome);
+        feed.onReply(request, outcome, nowMillis);
         step();
     }
 

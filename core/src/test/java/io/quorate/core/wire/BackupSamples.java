@@ -6,6 +6,7 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
@@ -24,7 +25,8 @@ public final class BackupSamples {
     public static final BackupState STATE = new BackupState(1, Optional.of(PLAN), Optional.of(RESTORE), List.of(-5L));
 
     static final List<BackupMessage> MESSAGES = List.of(
-            new BackupMessage.Round(PLAN, -5, 99, Map.of(2, END), List.of(2), List.of("increments/1-2"), true),
+            new BackupMessage.Round(
+                    PLAN, -5, new RoundId(0, 99), Map.of(2, END), List.of(2), List.of("increments/1-2"), true),
             new BackupMessage.CommitPositions(-5, 99, Map.of(2, END)),
             new BackupMessage.Stored(
                     -5,

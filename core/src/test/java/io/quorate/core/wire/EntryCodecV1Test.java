@@ -22,12 +22,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryCodecV1Test {
     @Test
-    void aRecordWhoseRevisionDiffersFromItsEntryIsRejected() {
-        Record record = new Record(Value.json("x"), new Revision(1, 1), 0, Record.NEVER, "");
+    void aRecordWhoseRevisionFollowsItsEntryIsRejected() {
+        Record record = new Record(Value.json("x"), new Revision(1, 3), 0, Record.NEVER, "");
         Entry entry = new Entry(1, 2, 1, 0, 1, List.of(new Change.Put(Bytes.utf8("k"), record)));
         assertThatThrownBy(() -> LogRecordCodecV1.encode(new LogRecord.EntryWritten(0, entry)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("1-1");
+                .hasMessageContaining("1-3");
     }
 
     @Test

@@ -58,6 +58,7 @@ record Format<T>(
         List<Format<?>> all = new ArrayList<>(
                 List.of(RECORDS, SNAPSHOT_CHUNKS, LOG_RECORDS, IDEMPOTENCY_RECORDS, SESSIONS, MESSAGES));
         all.addAll(RedisSamples.formats());
+        all.addAll(TransactionSamples.formats());
         return all;
     }
 

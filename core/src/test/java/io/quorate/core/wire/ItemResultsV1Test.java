@@ -27,7 +27,7 @@ final class ItemResultsV1Test {
 
     @Test
     void version1HasTheseBytes() {
-        assertThat(ItemResultsV1.encode(RESULTS)).isEqualTo(bytes(GOLDEN));
+        assertThat(ItemResultsV1.encode(RESULTS, List.of())).isEqualTo(bytes(GOLDEN));
         assertThat(ItemResultsV1.decode(bytes(GOLDEN))).isEqualTo(RESULTS);
     }
 

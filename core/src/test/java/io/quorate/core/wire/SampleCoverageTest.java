@@ -27,6 +27,9 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.transaction.TransactionRecord;
+import io.quorate.core.transaction.TransactionReply;
+import io.quorate.core.transaction.TransactionRequest;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -67,6 +70,9 @@ class SampleCoverageTest {
                 FeedRequest.class,
                 FeedOutcome.class,
                 Reply.class,
+                TransactionRecord.class,
+                TransactionRequest.class,
+                TransactionReply.class,
                 LogRecord.class,
                 Change.class);
     }

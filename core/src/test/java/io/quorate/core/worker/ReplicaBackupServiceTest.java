@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.message.BackupMessage;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ class ReplicaBackupServiceTest {
                 .round(new BackupMessage.Round(
                         new BackupPlan("", 1, 1, 0),
                         0,
-                        0,
+                        RoundId.NONE,
                         Map.of(ScenarioCluster.PARTITION, new LogPosition(1, covered)),
                         List.of(),
                         List.of(),

@@ -28,8 +28,9 @@ final class ScenarioText {
             case ClientReply.Written(Outcome outcome) -> of(outcome);
             case ClientReply.Read(ReadOutcome outcome) -> of(outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);
-            case ClientReply.Watched(WatchOutcome outcome) -> of(outcome);
+            case ClientReply.Watched(WatchOutcome outcome, var _) -> of(outcome);
             case ClientReply.Executed(RunOutcome outcome) -> outcome.toString();
+            case ClientReply.Stepped stepped -> stepped.reply().toString();
             case ClientReply.Polled fed -> fed.outcome().toString();
         };
     }

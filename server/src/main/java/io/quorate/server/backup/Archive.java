@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -40,6 +41,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
@@ -279,6 +281,28 @@ public final class Archive {
                 .filter(each -> each.space() == space)
                 .map(each -> new KeyedRecord(each.key(), each.record()))
                 .iterator();
+    }
+
+    /** Returns the records of a space whose keys are in a range. The first part is found by binary search. */
+    Stream<KeyRecord> records(FullBackup copy, Space space, Bytes first, Bytes last) {
+        Comparator<KeyRecord> order = Comparator.comparing(KeyRecord::space).thenComparing(KeyRecord::key);
+        ToIntBiFunction<KeyRecord, Bytes> compare =
+                (each, key) -> order.compare(each, new KeyRecord(space, key, each.record()));
+        List<String> parts = copy.fileNames();
+        int low = 0;
+        for (int high = parts.size() - 1; low < high; ) {
+            int middle = (low + high) / 2;
+            if (read(parts.get(middle), Archive::recordsOfPart).stream()
+                    .allMatch(each -> compare.applyAsInt(each, first) < 0)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return parts.subList(low, parts.size()).stream()
+                .flatMap(part -> read(part, Archive::recordsOfPart).stream())
+                .dropWhile(each -> compare.applyAsInt(each, first) < 0)
+                .takeWhile(each -> compare.applyAsInt(each, last) <= 0);
     }
 
     private static List<KeyRecord> recordsOfPart(ByteReader in) {

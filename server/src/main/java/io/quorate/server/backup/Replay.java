@@ -11,9 +11,11 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
+import io.quorate.core.replica.state.OpenTransactions;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.backup.ChangeSorter.Item;
@@ -25,12 +27,15 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reconstructs the keys and pages of some partitions at a restore point by applying later changes to each partition's full
- * backup. Incremental backups mix partitions, so all required ones are read once, up front. Keys are returned with
- * wall-clock times. Not thread-safe.
+ * backup. Incremental backups mix partitions, so all required ones are read once, up front. Transactions that are open
+ * at the restore point are resolved. Keys are returned with wall-clock times. Not thread-safe.
  */
 public final class Replay implements AutoCloseable {
     private static final long SORT_BYTES = 16 << 20;
@@ -89,6 +94,21 @@ public final class Replay implements AutoCloseable {
             this.offset = chain.base().clockOffset();
         }
 
+        void add(Entry entry) {
+            int distance =
+                    Math.toIntExact(entry.index() - chain.base().position().index());
+            if (distance >= read.length()) {
+                offset = entry.clockOffset();
+            }
+            read.set(distance);
+            logTimeMillis = Math.max(logTimeMillis, entry.logTimeMillis());
+            for (Change change : entry.changes()) {
+                if (change instanceof Change.Clear(KeyRanges cleared)) {
+                    clears.merge(cleared, entry.index(), Math::max);
+                }
+            }
+        }
+
         boolean isExpired(Record record) {
             return record.expiredAt(logTimeMillis);
         }
@@ -115,6 +135,7 @@ public final class Replay implements AutoCloseable {
     private final Changes keys;
     private final Changes pages;
     private final PageFile pageFile;
+    private final OpenTransactions transactions = new OpenTransactions();
     private int partitionInFile = -1;
 
     /** @param scratch a directory with space for the changes since the full backups, and for one partition's pages */
@@ -125,22 +146,18 @@ public final class Replay implements AutoCloseable {
         this.keys = new Changes(Space.KEYS, scratch);
         this.pages = new Changes(Space.PAGES, scratch);
         this.pageFile = new PageFile(scratch);
-        for (int number : selected) {
-            partitions.put(
-                    number,
-                    new Partition(catalog.coverage()
-                            .chainTo(number, point.positions().get(number))
-                            .orElseThrow(() -> gap(catalog, number))));
-        }
         try {
-            archive.entries(catalog.increments(this::needs), this::apply);
-            partitions.forEach((number, partition) -> {
-                // A catalog page may have been deleted since the chain was found.
-                if (partition.chain.base().position().index() + partition.read.cardinality()
-                        != point.positions().get(number).index()) {
-                    throw gap(catalog, number);
-                }
-            });
+            partitions.putAll(read(catalog, point, selected, this::apply));
+            List<Integer> homes = selected.stream()
+                    .flatMap(transactions::homes)
+                    .distinct()
+                    .filter(home -> !partitions.containsKey(home))
+                    .toList();
+            read(catalog, point, homes, (_, _) -> {});
+            for (int number : selected) {
+                long afterEnd = point.positions().get(number).index() + 1;
+                transactions.unapplied(number).forEach(change -> apply(number, afterEnd, change));
+            }
             keys.sort();
             pages.sort();
         } catch (RuntimeException e) {
@@ -167,41 +184,59 @@ public final class Replay implements AutoCloseable {
                         .orElse("") + ": 'quorate backup verify' lists the usable restore points");
     }
 
-    private boolean needs(EntryRange range) {
-        Partition partition = partitions.get(range.partition());
-        return partition != null && partition.chain.overlaps(range);
+    /** Reads the entries from the partitions' full backups to the restore point, and their open transactions. */
+    private Map<Integer, Partition> read(
+            Catalog catalog, RestorePoint point, Collection<Integer> numbers, BiConsumer<Integer, Entry> each) {
+        Map<Integer, Partition> found = new TreeMap<>();
+        for (int number : numbers) {
+            Coverage.Chain chain = catalog.coverage()
+                    .chainTo(number, point.positions().get(number))
+                    .orElseThrow(() -> gap(catalog, number));
+            found.put(number, new Partition(chain));
+            archive.records(
+                            chain.base(),
+                            Space.IDEMPOTENCY,
+                            IdempotencyIds.ofTransaction(0),
+                            IdempotencyIds.ofTransaction(1 << Short.SIZE))
+                    .forEach(slot -> transactions.add(number, slot.key(), slot.record()));
+        }
+        Predicate<EntryRange> isNeeded = range -> found.containsKey(range.partition())
+                && found.get(range.partition()).chain.overlaps(range);
+        archive.entries(catalog.increments(isNeeded), (number, entry) -> {
+            Partition partition = found.get(number);
+            if (partition != null && partition.chain.contains(entry.position())) {
+                partition.add(entry);
+                transactions.add(number, entry);
+                each.accept(number, entry);
+            }
+        });
+        found.forEach((number, partition) -> {
+            // A catalog page may have been deleted since the chain was found.
+            if (partition.chain.base().position().index() + partition.read.cardinality()
+                    != point.positions().get(number).index()) {
+                throw gap(catalog, number);
+            }
+        });
+        return found;
     }
 
     private void apply(int number, Entry entry) {
-        Partition partition = partitions.get(number);
-        if (partition == null || !partition.chain.contains(entry.position())) {
-            return;
-        }
-        int offset = Math.toIntExact(
-                entry.index() - partition.chain.base().position().index());
-        if (offset >= partition.read.length()) {
-            partition.offset = entry.clockOffset();
-        }
-        partition.read.set(offset);
-        partition.logTimeMillis = Math.max(partition.logTimeMillis, entry.logTimeMillis());
-        for (Change each : entry.changes()) {
-            switch (each) {
-                case Change.Clear(KeyRanges cleared) -> partition.clears.merge(cleared, entry.index(), Math::max);
-                case Change.PutPage put ->
-                    pages.sorter.add(new Item(number, put.key(), entry.index(), RecordCodecV1.encode(put.record())));
-                case Change.DeletePage(Bytes key) ->
-                    pages.sorter.add(new Item(number, key, entry.index(), Bytes.EMPTY));
-                default ->
-                    each.clientKey()
-                            .filter(key -> key.startsWith(prefix))
-                            .ifPresent(key -> keys.sorter.add(new Item(
-                                    number,
-                                    key,
-                                    entry.index(),
-                                    each instanceof Change.Put put
-                                            ? RecordCodecV1.encode(put.record())
-                                            : Bytes.EMPTY)));
-            }
+        entry.changes().forEach(change -> apply(number, entry.index(), change));
+    }
+
+    private void apply(int number, long index, Change change) {
+        switch (change) {
+            case Change.PutPage put ->
+                pages.sorter.add(new Item(number, put.key(), index, RecordCodecV1.encode(put.record())));
+            case Change.DeletePage(Bytes key) -> pages.sorter.add(new Item(number, key, index, Bytes.EMPTY));
+            default ->
+                change.clientKey()
+                        .filter(key -> key.startsWith(prefix))
+                        .ifPresent(key -> keys.sorter.add(new Item(
+                                number,
+                                key,
+                                index,
+                                change instanceof Change.Put put ? RecordCodecV1.encode(put.record()) : Bytes.EMPTY)));
         }
     }
 

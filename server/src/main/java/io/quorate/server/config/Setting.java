@@ -79,7 +79,7 @@ public enum Setting {
     STRICT_MULTIKEY(
             new Bool(),
             "no",
-            "Whether to reject a Redis command whose keys span partitions, instead of executing it per " + "partition.",
+            "Whether to reject a Redis command or transaction whose keys span partitions.",
             WORKER,
             CLUSTER),
     REDIS_TIMEOUT(

@@ -14,6 +14,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.Values;
+import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.execution.Call;
@@ -22,9 +23,9 @@ import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,8 +35,11 @@ import org.jspecify.annotations.Nullable;
 /** Turns a connection's commands on keys into {@link Call}s to the partitions that have those keys. */
 final class KeyCalls {
 
-    /** The commands that may span partitions. */
+    /** The commands that are split if they exceed the limits of a transaction. */
     private static final Set<String> SPLITTABLE = Set.of("MGET", "MSET", "DEL", "UNLINK", "EXISTS", "TOUCH");
+
+    /** The other commands that may span partitions. */
+    private static final Set<String> SPANNING = Set.of("MSETNX", "RENAME", "RENAMENX", "COPY", "WATCH");
 
     /** The size of a part below feature level 4. */
     private static final long MAX_OLD_PART_BYTES = 1L << 20;
@@ -67,7 +71,7 @@ final class KeyCalls {
         Arguments arguments = command.arguments();
         if (SPLITTABLE.contains(spec.name()) && arguments.count() > 1 + spec.step()) {
             List<Part> parts = split(spec, arguments);
-            if (parts.size() > 1) {
+            if (parts.size() > 1 && !fitsTransaction(spec, arguments, parts)) {
                 return callback -> scatter(spec, arguments, parts, callback);
             }
         }
@@ -75,14 +79,24 @@ final class KeyCalls {
         return callback -> queues.add(call, callback);
     }
 
-    /** Returns the call for a command whose keys must be in one partition. */
+    private boolean fitsTransaction(CommandSpec<?> spec, Arguments arguments, List<Part> parts) {
+        return cluster.isUpgraded()
+                && client.database() == 0
+                && parts.stream().mapToLong(part -> part.bytes).sum() <= Budget.MAX_CHANGED_BYTES
+                && TransactionPlan.fits(
+                        (arguments.count() - 1) / spec.step(),
+                        parts.size(),
+                        Unit.of(arguments).bytes());
+    }
+
+    /** Returns the call that runs a command atomically. */
     Call call(Prepared.Keyed command) throws CommandException {
         Unit unit = Unit.of(command.arguments());
-        return call(partition(List.of(command), OptionalInt.empty()), List.of(command), () -> unit);
+        return call(partitions(List.of(command), Set.of()), List.of(command), () -> unit);
     }
 
     /** Returns the call that runs these commands as a unit. */
-    Call call(int partition, List<Prepared.Keyed> commands, Supplier<Unit> unit) throws CommandException {
+    Call call(Set<Integer> partitions, List<Prepared.Keyed> commands, Supplier<Unit> unit) throws CommandException {
         Call.Kind kind = Call.Kind.READ;
         List<RunRequest.Script> scripts = new ArrayList<>(0);
         for (Prepared.Keyed command : commands) {
@@ -104,36 +118,51 @@ final class KeyCalls {
             throw new CommandException(
                     "ERR the scripts of a transaction have at most " + RedisLimits.MAX_QUEUED_BYTES + " bytes");
         }
-        return new Call(partition, client.database(), client.caller(), kind, scripts, unit);
+        return new Call(
+                partitions.iterator().next(),
+                client.database(),
+                client.caller(),
+                kind,
+                scripts,
+                unit,
+                partitions.size() > 1);
     }
 
     /**
-     * Returns the one partition of the commands' keys and of the watched keys. Without keys, a message goes to the
-     * partition of its channel, and anything else to partition 0.
+     * Returns the partitions of the watched keys and of the commands' keys, that of the first key first. Without keys, a message
+     * goes to the partition of its channel, and anything else to partition 0.
      */
-    int partition(List<Prepared.Keyed> commands, OptionalInt watched) throws CommandException {
+    Set<Integer> partitions(List<Prepared.Keyed> commands, Set<Integer> watched) throws CommandException {
         Partitioning partitioning = cluster.requirePartitioning();
-        int found = watched.orElse(-1);
+        Set<Integer> found = new LinkedHashSet<>(watched);
         Bytes channel = null;
         for (Prepared.Keyed command : commands) {
             List<Bytes> keys = client.database() > 0
                     ? List.of(Databases.prefix(client.database()))
                     : command.spec().keys(command.arguments());
+            int first = -1;
             for (Bytes key : keys) {
                 int partition = partitioning.of(key);
-                if (found >= 0 && partition != found) {
+                first = first < 0 ? partition : first;
+                if (partition != first
+                        && !SPLITTABLE.contains(command.spec().name())
+                        && !SPANNING.contains(command.spec().name())) {
                     throw new CommandException(Errors.CROSS_SLOT);
                 }
-                found = partition;
+                found.add(partition);
             }
             channel = command.spec().family() == CommandFamily.PUBSUB
                     ? command.arguments().at(1)
                     : channel;
         }
-        if (found < 0 && channel != null) {
-            return queues.publishingPartition().orElse(partitioning.of(channel));
+        if (found.size() > 1
+                && (client.database() > 0 || client.settings().strictMultikey() || !cluster.isUpgraded())) {
+            throw new CommandException(Errors.CROSS_SLOT);
         }
-        return Math.max(0, found);
+        if (found.isEmpty()) {
+            found.add(channel == null ? 0 : queues.publishingPartition().orElse(partitioning.of(channel)));
+        }
+        return found;
     }
 
     /** Divides the keys by partition, and further until each part fits into one log entry. */

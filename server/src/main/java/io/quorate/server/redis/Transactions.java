@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The transaction handling of one connection: WATCH, MULTI, EXEC, DISCARD and the queued commands. */
 final class Transactions {
@@ -81,13 +82,14 @@ final class Transactions {
     /** Returns the work that reads the revisions of the keys. */
     Pipeline.Work watch(Prepared.Keyed command) throws CommandException {
         ClientState.Watched watched = client.watched();
-        int partition = calls.partition(List.of(command), watched.partition());
+        calls.partitions(List.of(command), watched.partitions());
+        Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
         Unit unit = Unit.of(command.arguments());
         List<Bytes> keys = LeaderCommands.storedKeys(unit, client.database());
-        if (!watched.add(partition, keys.size())) {
+        if (!watched.add(partitions, keys.size())) {
             throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys");
         }
-        Call call = calls.call(partition, List.of(command), () -> unit);
+        Call call = calls.call(partitions, List.of(command), () -> unit);
         return callback -> queues.add(call, reply -> {
             if (!(reply instanceof Reply.Array(List<Reply> numbers))) {
                 watched.fail();
@@ -126,13 +128,13 @@ final class Transactions {
                 .filter(Prepared.Keyed.class::isInstance)
                 .map(Prepared.Keyed.class::cast)
                 .toList();
-        if (keyed.isEmpty() && watched.partition().isEmpty()) {
+        if (keyed.isEmpty() && watched.partitions().isEmpty()) {
             return callback -> callback.accept(combine(commands, List.of()));
         }
         List<Arguments> arguments =
                 keyed.stream().map(Prepared.Keyed::arguments).toList();
         Call call = calls.call(
-                calls.partition(keyed, watched.partition()),
+                calls.partitions(keyed, watched.partitions()),
                 keyed,
                 () -> watched.hasFailed() ? Unit.EMPTY : new Unit(arguments, true, watched.revisions()));
         return callback -> queues.add(call, reply -> {

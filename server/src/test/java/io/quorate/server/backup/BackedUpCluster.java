@@ -10,6 +10,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
@@ -145,7 +146,8 @@ final class BackedUpCluster {
     }
 
     private void round(Now now) {
-        Round round = Objects.requireNonNull(rounds.nextRound(map(), now).get(WORKER.worker()));
+        Round round = Objects.requireNonNull(rounds.nextRound(map(), new RoundId(1, now.monotonicNanos()), now)
+                .get(WORKER.worker()));
         round.catalogued().forEach(stored::remove);
         round.catalogued().forEach(spool::remove);
         rounds.received(

@@ -209,14 +209,6 @@ class BatchHttpTest {
     }
 
     @Test
-    void anAtomicBatchCannotSpanPartitions() throws IOException {
-        ReceivedResponse response = batch("""
-                {"atomic":true,"items":[{"op":"delete","key":"a"},{"op":"delete","key":"b"},{"op":"delete","key":"user:7"}]}""");
-        assertThat(response.status()).isEqualTo(400);
-        assertThat(response.json().path("detail").stringValue()).contains("{user:7}");
-    }
-
-    @Test
     void theNumberOfItemsIsLimited() throws IOException {
         String item = "{\"op\":\"get\",\"key\":\"a\"},";
         assertThat(batch("{\"items\":[" + item.repeat(128) + "{\"op\":\"get\",\"key\":\"a\"}]}")

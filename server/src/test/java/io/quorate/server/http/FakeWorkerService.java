@@ -20,10 +20,13 @@ import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.activity.HotKeys;
 import io.quorate.core.activity.Traffic;
+import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.MetadataLog.Activity;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
@@ -116,7 +119,8 @@ final class FakeWorkerService implements WorkerService {
                 }
             }
         }
-        return new Outcome.Applied(new Revision(3, index), false, 2, 3, 2, Optional.of(ItemResultsV1.encode(results)));
+        return new Outcome.Applied(
+                new Revision(3, index), false, 2, 3, 2, Optional.of(ItemResultsV1.encode(results, List.of())));
     }
 
     private Outcome apply(Command command) {
@@ -190,8 +194,7 @@ final class FakeWorkerService implements WorkerService {
         callback.accept(new RunOutcome.Done(List.of(Reply.NULL), 0, 0, false));
     }
 
-    @Override
-    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback) {
+    private void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
         scans.add(request);
         List<KeyedRecord> wanted = records.tailMap(request.start(), true).entrySet().stream()
                 .filter(each -> each.getKey().startsWith(request.prefix()))
@@ -207,11 +210,6 @@ final class FakeWorkerService implements WorkerService {
                 page.size(),
                 more ? Optional.of(wanted.getLast().key()) : Optional.empty(),
                 served)));
-    }
-
-    @Override
-    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
-        watches.add(new Watch(request, callback));
     }
 
     private int partitionOf(Bytes key) {
@@ -248,11 +246,21 @@ final class FakeWorkerService implements WorkerService {
     @Override
     public WorkerSample sample() {
         var redis = new WorkerSample.Redis(0, 0, 0, 0, 0);
-        return new WorkerSample(1, Traffic.Totals.NONE, 0, 0, 0, 0, 0, Optional.empty(), redis);
+        return new WorkerSample(
+                1, Traffic.Totals.NONE, 0, 0, 0, 0, 0, Optional.empty(), redis, TransactionCounts.Totals.NONE);
     }
 
     @Override
     public Activity activity() {
         return activity;
+    }
+
+    @Override
+    public void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+        if (request instanceof ClientRequest.Watch(WatchRequest watch)) {
+            watches.add(new Watch(watch, outcome -> callback.accept(new ClientReply.Watched(outcome))));
+            return;
+        }
+        scan(((ClientRequest.Scan) request).request(), outcome -> callback.accept(new ClientReply.Scanned(outcome)));
     }
 }

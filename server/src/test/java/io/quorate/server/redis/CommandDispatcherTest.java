@@ -92,16 +92,17 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void aMultiPartitionCommandIsOrderedWithEachOfItsPartitions() {
+    void aCommandAcrossPartitionsIsOrderedOnlyWithThoseThatShareAKey() {
         Deque<Runnable> steps = hold();
-        connection.send("SET a 1");
-        connection.send("MGET a d");
+        connection.send("MSET a 1 d 1");
+        connection.send("MGET k0 k1 k2");
         connection.send("SET d 2");
+        connection.send("MGET a d");
         assertThat(steps).hasSize(2);
         while (!steps.isEmpty()) {
-            steps.removeFirst().run();
+            steps.removeLast().run();
         }
-        assertThat(connection.replies()).isEqualTo("+OK *2 $1 1 $-1 +OK");
+        assertThat(connection.replies()).isEqualTo("+OK *3 $-1 $-1 $-1 +OK *2 $1 1 $1 2");
     }
 
     @Test

@@ -17,8 +17,6 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
-import io.quorate.api.WatchOutcome;
-import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.WorkerSample;
@@ -31,6 +29,8 @@ import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
@@ -159,7 +159,7 @@ final class FakeKeyspace implements WorkerService {
         }
         int known = request.acks() == WriteRequest.ALL ? 3 : Math.max(acks, request.acks());
         Optional<Bytes> result = request.isAtomic()
-                ? Optional.of(ItemResultsV1.encode(results))
+                ? Optional.of(ItemResultsV1.encode(results, List.of()))
                 : results.getFirst().result();
         return new Outcome.Applied(new Revision(3, index), results.getFirst().existed(), known, 3, 2, result);
     }
@@ -337,8 +337,10 @@ final class FakeKeyspace implements WorkerService {
     }
 
     @Override
-    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback) {
-        heldScans.ifPresentOrElse(steps -> steps.add(() -> scan(request, callback)), () -> scan(request, callback));
+    public void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+        Runnable scan = () -> scan(
+                ((ClientRequest.Scan) request).request(), outcome -> callback.accept(new ClientReply.Scanned(outcome)));
+        heldScans.ifPresentOrElse(steps -> steps.add(scan), scan);
     }
 
     private void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
@@ -360,11 +362,6 @@ final class FakeKeyspace implements WorkerService {
         ReadOutcome.Served served =
                 new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));
         callback.accept(new ScanOutcome.Page(page.records(), page.count(), page.next(), served));
-    }
-
-    @Override
-    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
-        throw new AssertionError("not used by the Redis server");
     }
 
     @Override

@@ -3,8 +3,11 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -26,10 +29,21 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aMultiKeyCommandIsSplitByPartition() {
+    void aMultiKeyCommandIsSplitOnlyBeyondTheLimitsOfATransaction() {
+        assertThat(connection.call("MGET " + keys(TransactionPlan.MAX_KEYS))).startsWith("*1024 ");
+        assertThat(cluster.runs).singleElement().matches(RunRequest::spansPartitions);
+        cluster.runs.clear();
+        assertThat(connection.call("MGET " + keys(TransactionPlan.MAX_KEYS + 1)))
+                .startsWith("*1025 ");
+        assertThat(cluster.runs).hasSize(FakeKeyspace.PARTITIONS).noneMatch(RunRequest::spansPartitions);
+    }
+
+    @Test
+    void aMultiKeyCommandIsSplitByPartitionDuringAnUpgrade() {
+        cluster.level = FeatureLevel.V0_3 - 1;
         String pairs = IntStream.range(0, 50).mapToObj(i -> "k" + i + " v" + i).collect(Collectors.joining(" "));
         assertThat(connection.call("MSET " + pairs)).isEqualTo("+OK");
-        assertThat(cluster.runs.size()).isBetween(2, FakeKeyspace.PARTITIONS);
+        assertThat(cluster.writes.size()).isBetween(2, FakeKeyspace.PARTITIONS);
         assertThat(connection.call("MGET k0 nothing k49 k0")).isEqualTo("*4 $2 v0 $-1 $3 v49 $2 v0");
         assertThat(connection.call("EXISTS " + keys(60) + " k0")).isEqualTo(":51");
         assertThat(connection.call("TOUCH k0 k1 nothing")).isEqualTo(":2");
@@ -67,7 +81,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void msetnxIsAtomicAndLimitedToOnePartition() {
+    void msetnxIsAtomic() {
         assertThat(connection.call("MSETNX {t}1 a {t}2 b")).isEqualTo(":1");
         assertThat(connection.call("MSETNX {t}2 c {t}3 d")).isEqualTo(":0");
         assertThat(cluster.text("{t}3")).isEqualTo("(none)");
@@ -77,7 +91,8 @@ class KeyCommandsTest {
         assertThat(connection.call("MSETNX {t}5 a {t}6"))
                 .isEqualTo("-ERR wrong number of arguments for 'msetnx' command");
         String pairs = IntStream.range(0, 20).mapToObj(i -> "k" + i + " v").collect(Collectors.joining(" "));
-        assertThat(connection.call("MSETNX " + pairs)).startsWith("-CROSSSLOT ");
+        assertThat(connection.call("MSETNX " + pairs)).isEqualTo(":1");
+        assertThat(cluster.runs.getLast().spansPartitions()).isTrue();
     }
 
     @ParameterizedTest

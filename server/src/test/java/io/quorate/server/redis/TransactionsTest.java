@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
 import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.execution.RedisLimits;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** MULTI, EXEC and WATCH: atomic, in one log entry, and only if the watched keys are unchanged. */
 class TransactionsTest {
@@ -116,11 +118,22 @@ class TransactionsTest {
     }
 
     @Test
-    void aKeyOfAnotherPartitionIsRejected() {
-        String sets = IntStream.range(0, 5).mapToObj(i -> "k" + i).collect(Collectors.joining(" "));
-        assertThat(connection.call("WATCH " + sets)).startsWith("-CROSSSLOT ");
+    void aTransactionOnSeveralPartitionsIsOneRequest() {
+        assertThat(connection.call("WATCH k0 k1 k2 k3 k4")).isEqualTo("+OK");
         connection.call("MULTI");
-        IntStream.range(0, 5).forEach(i -> connection.call("SET k" + i + " v"));
+        connection.call("SET k0 v");
+        assertThat(connection.call("EXEC")).isEqualTo("*1 +OK");
+        assertThat(cluster.runs).hasSize(2).allMatch(RunRequest::spansPartitions);
+        assertThat(cluster.runs.getLast().units().getFirst().watched()).hasSize(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, SET d v", "4, SUNION a d"})
+    void partitionsCannotBeSpannedDuringAnUpgradeOrByOneCommandOnCollections(int level, String command) {
+        cluster.level = level;
+        connection.call("MULTI");
+        connection.call("SET a v");
+        connection.call(command);
         assertThat(connection.call("EXEC")).startsWith("-CROSSSLOT ");
         assertThat(cluster.records).isEmpty();
         assertThat(connection.call("EXEC")).isEqualTo("-ERR EXEC without MULTI");

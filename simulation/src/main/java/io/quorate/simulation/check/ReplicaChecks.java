@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the safety invariants of every replica after each event loop iteration of its worker. */
@@ -54,6 +55,7 @@ public final class ReplicaChecks {
 
     private final List<TimeChecks> times = new ArrayList<>();
     private final SimulatedCluster cluster;
+    private ObjIntConsumer<Entry> listener = (_, _) -> {};
 
     /** The worker whose iteration ended last. The entries now being written are its effects. */
     private @Nullable SimulatedWorker currentWorker;
@@ -67,6 +69,11 @@ public final class ReplicaChecks {
             establishedTerms.add(0L);
             times.add(new TimeChecks(partition, cluster.time));
         }
+    }
+
+    /** Sets the listener for entries, which gets each when the first replica has applied it. */
+    public void onCommitted(ObjIntConsumer<Entry> newListener) {
+        listener = newListener;
     }
 
     public CommittedLog committed(int partition) {
@@ -229,6 +236,7 @@ public final class ReplicaChecks {
         }
         if (first) {
             pages.get(partition).committed(entry);
+            listener.accept(entry, partition);
             if (entry.changes().stream()
                     .anyMatch(change ->
                             change instanceof Change.DeletePage(Bytes key) && PageKeys.isId(Space.PAGES, key))) {

@@ -7,7 +7,6 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
-import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
@@ -22,6 +21,7 @@ import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
+import io.quorate.simulation.transaction.TransactionCalls;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +34,7 @@ public final class Clients {
     private static final double SCANS = 0.05;
     private static final double REDIS = 0.2;
     private static final double COLLECTIONS = 0.25;
+    private static final double TRANSACTIONS = 0.08;
     private static final double READS = 0.4;
     private static final double BURSTS = 0.01;
     private static final int MAX_BURST = 8;
@@ -51,6 +52,7 @@ public final class Clients {
     private final SessionCalls sessions;
     private final RedisConnections redis;
     private final CollectionCalls collections;
+    private final TransactionCalls transactions;
     private final CallRecorder recorder;
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
@@ -72,7 +74,12 @@ public final class Clients {
         this.sessions = new SessionCalls(cluster);
         this.redis = new RedisConnections(cluster, invariants, durability, () -> ++lastRequestId);
         this.collections = new CollectionCalls(cluster, invariants, durability, () -> ++lastRequestId);
+        this.transactions = new TransactionCalls(cluster, invariants, () -> ++lastRequestId, this::anyWorker);
         this.recorder = new CallRecorder(partitioning);
+    }
+
+    public TransactionCalls transactions() {
+        return transactions;
     }
 
     public int applied() {
@@ -97,6 +104,11 @@ public final class Clients {
         SimulatedWorker worker = up.get();
         watches.maintain(worker);
         boolean isUpgraded = worker.core().orElseThrow().level() >= FeatureLevel.V0_3;
+        if (isUpgraded && time.chance(TRANSACTIONS)) {
+            operations++;
+            transactions.operate(faultFree);
+            return;
+        }
         if (cluster.hasCollections() && isUpgraded && time.chance(COLLECTIONS)) {
             operations++;
             collections.operate(worker, faultFree);
@@ -205,7 +217,7 @@ public final class Clients {
     }
 
     public void onResponse(long requestId, ClientReply response) {
-        if (collections.onResponse(requestId, response)) {
+        if (transactions.onResponse(requestId, response) || collections.onResponse(requestId, response)) {
             return;
         }
         switch (response) {
@@ -214,7 +226,8 @@ public final class Clients {
             case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);
-            case ClientReply.Watched(WatchOutcome outcome) -> watches.onResponse(requestId, outcome);
+            case ClientReply.Stepped _ -> {}
+            case ClientReply.Watched watched -> watches.onResponse(requestId, watched);
         }
     }
 
@@ -289,6 +302,7 @@ public final class Clients {
         responses.checkRejected();
         redis.check();
         collections.check();
+        transactions.check();
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             invariants.committed(partition).reexecutedKeys().forEach(recorder::exclude);
         }

@@ -101,7 +101,7 @@ final class RedisSubscriber {
         if (poll == null || poll.feed() != feed) {
             return;
         }
-        feed.onReply(poll.request(), outcome);
+        feed.onReply(poll.request(), outcome, nowMillis());
         for (Optional<MessageFeed.Delivery> next = feed.next(); next.isPresent(); next = feed.next()) {
             deliver(next.get());
         }

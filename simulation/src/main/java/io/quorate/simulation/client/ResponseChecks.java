@@ -69,7 +69,11 @@ public final class ResponseChecks {
         if (call.attempt() == 1) {
             rejected.add(call);
         }
-        if (rejection.problem() != Problem.IDEMPOTENCY_FULL && rejection.problem() != Problem.SESSION_ENDED) {
+        boolean isBackpressure = rejection.problem() == Problem.OVERLOADED
+                && cluster.workers().stream().anyMatch(worker -> worker.hadBacklogSince(call.sentNanos()));
+        if (!isBackpressure
+                && rejection.problem() != Problem.IDEMPOTENCY_FULL
+                && rejection.problem() != Problem.SESSION_ENDED) {
             requireFaults(call, rejection.toString());
         }
     }

@@ -1,9 +1,9 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -66,12 +66,12 @@ final class WatchCalls {
         }
     }
 
-    void onResponse(long requestId, WatchOutcome outcome) {
+    void onResponse(long requestId, ClientReply.Watched reply) {
         Poll poll = inFlight.remove(requestId);
         if (poll == null || poll.watcher().connection() != poll.connection()) {
             return;
         }
-        poll.watcher().onResponse(poll.partition(), outcome);
+        poll.watcher().onResponse(poll.partition(), reply);
         cluster.time.within(1_000, 40_000, () -> {
             if (poll.watcher().connection() == poll.connection()) {
                 poll(poll.watcher());

@@ -10,6 +10,7 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.core.watch.WatchPosition;
 import io.quorate.core.watch.WatchScope;
@@ -37,6 +38,8 @@ final class Watcher {
 
     /** The last delivered change, or the last entry before the watch started. */
     private record Position(long index, int item) {}
+
+    private record Logged(long index, KeyChange change) {}
 
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
@@ -108,10 +111,10 @@ final class Watcher {
         return watch.nextRequests();
     }
 
-    void onResponse(int partition, WatchOutcome outcome) {
-        watch.onReply(partition, outcome, !cluster.time.chance(BUFFER_FULL));
+    void onResponse(int partition, ClientReply.Watched reply) {
+        watch.onReply(partition, reply, !cluster.time.chance(BUFFER_FULL));
         consume();
-        switch (outcome) {
+        switch (reply.outcome()) {
             case WatchOutcome.Changes _ -> checkPosition(partition);
             case WatchOutcome.NotServed failure -> checkFailure(partition, failure);
         }
@@ -151,8 +154,9 @@ final class Watcher {
 
     private void deliver(ClusterWatch.Delivery delivery) {
         cluster.coverage().record(Coverage.RareEvent.CHANGE_WATCHED);
-        Optional<KeyChange> expected = next(delivery.partition(), Long.MAX_VALUE);
-        if (!expected.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(delivery.change())))) {
+        Optional<Logged> expected = next(delivery.partition(), Long.MAX_VALUE);
+        if (!expected.map(logged -> withoutOffset(logged.change()))
+                .equals(Optional.of(withoutOffset(delivery.change())))) {
             throw new Violation(
                     Invariant.WATCH_IS_WHOLE,
                     "a watch of partition %d after %s received %s, but the log has %s"
@@ -162,8 +166,8 @@ final class Watcher {
                                     delivery.change(),
                                     expected));
         }
-        delivered[delivery.partition()] = new Position(
-                delivery.change().revision().index(), delivery.change().item());
+        delivered[delivery.partition()] =
+                new Position(expected.orElseThrow().index(), delivery.change().item());
     }
 
     private static KeyChange withoutOffset(KeyChange change) {
@@ -206,7 +210,7 @@ final class Watcher {
     }
 
     /** Returns the first undelivered change up to the index. */
-    private Optional<KeyChange> next(int partition, long upTo) {
+    private Optional<Logged> next(int partition, long upTo) {
         Position after = delivered[partition];
         if (after == null) {
             return Optional.empty();
@@ -219,7 +223,7 @@ final class Watcher {
                 for (int item = 0; item < entry.changes().size(); item++) {
                     Optional<KeyChange> change = item > from ? change(entry, item) : Optional.empty();
                     if (change.isPresent()) {
-                        return change;
+                        return Optional.of(new Logged(index, change.get()));
                     }
                 }
             }

@@ -1,10 +1,12 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.Directive;
 import io.quorate.core.replica.rules.Rules;
+import java.util.List;
 
 /** The replica rules with one injected bug. */
 record BuggyRules(InjectedBug bug) implements Rules {
@@ -173,5 +175,128 @@ record BuggyRules(InjectedBug bug) implements Rules {
     @Override
     public boolean reaches(LogPosition applied, LogPosition required) {
         return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, required);
+    }
+
+    @Override
+    public boolean locksReadKeys() {
+        return !is(InjectedBug.READ_KEYS_NOT_LOCKED);
+    }
+
+    @Override
+    public boolean votesAfterCommit() {
+        return !is(InjectedBug.VOTE_BEFORE_COMMIT);
+    }
+
+    @Override
+    public boolean inheritsIntents() {
+        return !is(InjectedBug.FAILOVER_FORGETS_LOCKS);
+    }
+
+    @Override
+    public boolean writesWaitForIntents() {
+        return !is(InjectedBug.WRITE_IGNORES_INTENT);
+    }
+
+    @Override
+    public boolean readsWaitForIntents() {
+        return !is(InjectedBug.READ_IGNORES_INTENT);
+    }
+
+    @Override
+    public boolean holdsLocksUntilCommit() {
+        return !is(InjectedBug.LOCKS_RELEASED_EARLY);
+    }
+
+    @Override
+    public boolean acknowledgesAfterCommit() {
+        return !is(InjectedBug.ACKNOWLEDGE_BEFORE_RESOLVED);
+    }
+
+    @Override
+    public boolean resumesDecisions() {
+        return !is(InjectedBug.FAILOVER_FORGETS_DECISIONS);
+    }
+
+    @Override
+    public boolean observesRounds() {
+        return !is(InjectedBug.TRANSACTIONS_IGNORE_ROUNDS);
+    }
+
+    @Override
+    public boolean observesRoundOfDirectives() {
+        return !is(InjectedBug.DIRECTIVES_IGNORE_ROUNDS);
+    }
+
+    @Override
+    public boolean commitsIntent(Revision intent, Revision decided) {
+        return is(InjectedBug.COMMIT_TO_ANY_INTENT) || STANDARD.commitsIntent(intent, decided);
+    }
+
+    @Override
+    public boolean acknowledgesLaterIntents() {
+        return is(InjectedBug.DEPOSED_LEADER_ACKNOWLEDGES);
+    }
+
+    @Override
+    public boolean presumesAbort(long transactionTerm, long term, boolean isActive) {
+        return STANDARD.presumesAbort(
+                is(InjectedBug.DEPOSED_LEADER_ABORTS) ? term : transactionTerm,
+                term,
+                isActive && !is(InjectedBug.ABORT_WHILE_ACTIVE));
+    }
+
+    @Override
+    public boolean releasesIntent(boolean hasAborted) {
+        return hasAborted || is(InjectedBug.INTENT_TIMES_OUT);
+    }
+
+    @Override
+    public boolean acceptsRead(boolean isUnchanged) {
+        return isUnchanged || is(InjectedBug.SINGLE_READ_IS_SNAPSHOT);
+    }
+
+    @Override
+    public boolean servesUnpausedListing(boolean hadTransaction) {
+        return !hadTransaction || is(InjectedBug.LISTING_WITHOUT_PAUSE);
+    }
+
+    @Override
+    public boolean intentsWaitForLocks() {
+        return !is(InjectedBug.PREPARE_IGNORES_LOCKS);
+    }
+
+    @Override
+    public boolean reservesHomeKeys() {
+        return !is(InjectedBug.HOME_KEYS_NOT_RESERVED);
+    }
+
+    @Override
+    public boolean sendsOnlyCommittedDecisions() {
+        return !is(InjectedBug.RESOLVE_BEFORE_DECIDED);
+    }
+
+    @Override
+    public boolean repeatsDecisions() {
+        return !is(InjectedBug.FORGET_BEFORE_ACKNOWLEDGED);
+    }
+
+    @Override
+    public boolean asksAboutIntents() {
+        return !is(InjectedBug.PARTICIPANT_NEVER_ASKS);
+    }
+
+    @Override
+    public boolean intentsLimitHorizon() {
+        return !is(InjectedBug.HORIZON_PASSES_INTENT);
+    }
+
+    @Override
+    public boolean tracksRemovals() {
+        return !is(InjectedBug.REMOVALS_IGNORED);
+    }
+
+    @Override
+    public List<Integer> lockOrder(List<Integer> ascending, int home) {
+        return is(InjectedBug.LOCKS_IN_ANY_ORDER) && home % 2 == 1 ? ascending.reversed() : ascending;
     }
 }

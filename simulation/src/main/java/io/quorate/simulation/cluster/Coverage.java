@@ -38,6 +38,8 @@ public final class Coverage {
         LEASE_GRANTED,
         /** A fence is waiting for a lease to expire. */
         FENCE_AWAITS_LEASE,
+        /** A leader has an intent or a decision of a transaction. */
+        TRANSACTION_OPEN,
         /** A key is being read from the store. */
         LOADING,
         CHECKPOINT,
@@ -115,6 +117,11 @@ public final class Coverage {
         BLOCKED_POP_SERVED,
         /** A collection with pages was deleted, replaced or expired. */
         PAGES_DROPPED,
+        /** A participant applied a decision in a later term than that of its intent. */
+        TRANSACTION_SURVIVED_FAILOVER,
+        /** A restore point had a decision that a participant had not applied yet. */
+        RESTORE_RESOLVED_TRANSACTION,
+        PAGE_LISTED,
         UPGRADE_ROLLED_BACK,
         UPGRADE_DONE,
         SALVAGED
@@ -230,6 +237,7 @@ public final class Coverage {
             case UNCOMMITTED_TAIL -> replica.last().index() > replica.applied().index();
             case LEASE_GRANTED -> replica.hasPromised();
             case FENCE_AWAITS_LEASE -> replica.awaitsPromise();
+            case TRANSACTION_OPEN -> replica.leads() && replica.hasOpenTransaction();
             case LOADING -> replica.isLoading();
             case CHECKPOINT -> core.isCheckpointRunning();
             case DISK_BEHIND -> core.diskIsBehind();

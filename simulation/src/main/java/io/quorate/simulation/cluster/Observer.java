@@ -3,6 +3,8 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.Message;
+import io.quorate.core.replica.state.Effect;
 import io.quorate.core.worker.WorkerCore;
 
 /** Receives the events of a simulated cluster on behalf of the clients, checks and fault injector. */
@@ -23,4 +25,9 @@ public interface Observer {
     }
 
     default void onMetadataCommitted(StateChanges changes) {}
+
+    /** A worker has received a message, which its core may handle later. */
+    default void onMessage(SimulatedWorker worker, Message message) {}
+
+    default void onEffect(SimulatedWorker worker, Effect effect) {}
 }

@@ -57,6 +57,7 @@ public final class SimulatedWorker {
     private long confirmed;
     private long processEpoch;
     private long iterations;
+    private long backlogNanos = Long.MIN_VALUE;
     private @Nullable WorkerCore core;
     private @Nullable Map<Integer, RecoveredReplica> recoveredWhileDown;
     private final Deque<Image> images = new ArrayDeque<>();
@@ -102,6 +103,11 @@ public final class SimulatedWorker {
     /** Returns a counter that increases at every start and stop of the process. */
     public long processEpoch() {
         return processEpoch;
+    }
+
+    /** Whether the unsynced log has exceeded its limit, which is so small here that a burst of writes can do that. */
+    public boolean hadBacklogSince(long nanos) {
+        return backlogNanos >= nanos;
     }
 
     /** Returns the number of event loop iterations. The core changes only during an iteration. */
@@ -354,7 +360,8 @@ public final class SimulatedWorker {
         maintenance.fullDisk(full);
     }
 
-    void receive(String from, Message message) {
+    public void receive(String from, Message message) {
+        cluster.observer().onMessage(this, message);
         submit(running -> running.received(from, message, now()));
     }
 
@@ -396,8 +403,10 @@ public final class SimulatedWorker {
             return;
         }
         iterations++;
+        boolean hadBacklog = running.diskIsBehind();
         inputs.forEach(input -> input.accept(running));
         List<Effect> effects = running.endIteration(now());
+        backlogNanos = hadBacklog || running.diskIsBehind() ? cluster.time.nanos() : backlogNanos;
         cluster.observer().onIterationEnd(this, running);
         effects.forEach(effect -> execute(effect));
         long wake = running.wakeAtNanos();
@@ -427,6 +436,7 @@ public final class SimulatedWorker {
     }
 
     private void execute(Effect effect) {
+        cluster.observer().onEffect(this, effect);
         switch (effect) {
             case Effect.Persist persist -> log.persist(persist);
             case Effect.ReleaseLog release -> disk.release(release.belowSequence());

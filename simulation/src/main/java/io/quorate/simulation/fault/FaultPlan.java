@@ -54,6 +54,7 @@ public record FaultPlan(
     private static final List<Step> WORKER_TRIGGERS = List.of(
             Step.BEFORE_BARRIER,
             Step.LOADING,
+            Step.TRANSACTION_OPEN,
             Step.CHECKPOINT,
             Step.SENDING_SNAPSHOT,
             Step.RECEIVING_SNAPSHOT,

@@ -31,6 +31,8 @@ public record Click(int at, Kind kind, List<String> targets) {
     public enum Kind {
         WRITE(Target.WORKER, ""),
         READ(Target.WORKER, ""),
+        /** Reads the second key. A model with one key ignores it. */
+        READ_Z(Target.WORKER, ""),
         ADD(Target.WORKER, ""),
         WATCH(Target.WORKER, ""),
         /** Starts automatic client calls. */

@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 
 /** Tracks the values that each disk has received, in order to tell when replacing a disk destroys a write's last copy. */
 final class DiskContents {
-    private static final Pattern PAIR = Pattern.compile(Model.KEY + "=\\d+");
-
     private static final class Disk {
         /** Each as {@code a=1}. */
         Set<String> values = new HashSet<>();
@@ -26,10 +24,14 @@ final class DiskContents {
     }
 
     private final RecordingBuilder recording;
+    private final String key;
+    private final Pattern pair;
     private final Map<String, Disk> disks = new TreeMap<>();
 
-    DiskContents(RecordingBuilder recording) {
+    DiskContents(RecordingBuilder recording, String key) {
         this.recording = recording;
+        this.key = key;
+        this.pair = Pattern.compile(key + "=\\d+");
     }
 
     /** Call while the worker is down, before its disk is backed up, lost or restored. */
@@ -61,10 +63,11 @@ final class DiskContents {
         for (; disk.scannedFrames < frames.size(); disk.scannedFrames++) {
             RecordedWorker.ReplicaView replica =
                     frames.get(disk.scannedFrames).scene().copy();
-            disk.values.add(Model.KEY + "=" + replica.value());
+            disk.values.add(key + "=" + replica.value());
             replica.log().stream()
                     .filter(RecordedWorker.EntryView::onDisk)
-                    .forEach(entry -> disk.values.add(entry.text()));
+                    .flatMap(entry -> pair.matcher(entry.text()).results())
+                    .forEach(found -> disk.values.add(found.group()));
         }
     }
 
@@ -79,7 +82,7 @@ final class DiskContents {
                 .flatMap(last ->
                         Stream.concat(Stream.of(last), writes.stream().filter(call -> call.until() >= last.at())))
                 .flatMap(call ->
-                        PAIR.matcher(call.text() + " " + call.answer().text()).results())
+                        pair.matcher(call.text() + " " + call.answer().text()).results())
                 .map(MatchResult::group)
                 .toList();
     }

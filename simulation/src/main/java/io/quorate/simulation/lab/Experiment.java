@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 
 /** One model driven by clicks. The same seed and clicks produce the same run, however time is divided into steps. */
 public final class Experiment {
-    /** The name of the prototype model. Any other name refers to an {@link InjectedBug}. */
+    /** The name of the prototype model. */
     static final String PROTOTYPE = "prototype";
+
+    /** The name of a second partition of the same cluster. Any other name refers to an {@link InjectedBug}. */
+    static final String SECOND_PARTITION = "second-partition";
 
     /** How often to check whether the recording is full. */
     private static final long STRIDE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
@@ -32,17 +35,26 @@ public final class Experiment {
         this.links = model.links();
         this.recording = links.recording();
         this.client = new LabClient(model);
-        this.disks = new DiskContents(recording);
+        this.disks = new DiskContents(recording, model.shownKey());
         model.capture();
     }
 
     /** Creates an experiment on Quorate, optionally with an injected bug. */
     public static Experiment ofQuorate(long seed, Optional<InjectedBug> bug) {
-        return new Experiment(new QuorateModel(seed, bug));
+        return new Experiment(new QuorateModel(seed, bug, List.of(Model.KEY), Model.KEY));
     }
 
-    /** Returns Quorate and the named model to compare with, both with the key on the same workers. */
+    /**
+     * Returns Quorate and the named model to compare with, both with the key on the same workers. For two partitions,
+     * it returns the same run twice, each recording one partition.
+     */
     static List<Experiment> pair(long seed, String otherModel) {
+        if (otherModel.equals(SECOND_PARTITION)) {
+            List<String> keys = List.of(Model.KEY, Model.SECOND_KEY);
+            return keys.stream()
+                    .map(shown -> new Experiment(new QuorateModel(seed, Optional.empty(), keys, shown)))
+                    .toList();
+        }
         Experiment quorate = ofQuorate(seed, Optional.empty());
         return List.of(
                 quorate,
@@ -118,6 +130,7 @@ public final class Experiment {
             case START -> links.isDown(click.target());
             case PAUSE -> recording.worker(click.target()).state() == State.UP;
             case RESUME -> recording.worker(click.target()).state() == State.PAUSED;
+            case READ_Z -> model.keys().contains(Model.SECOND_KEY);
             default -> true;
         };
     }
@@ -125,7 +138,8 @@ public final class Experiment {
     private void execute(Click click) {
         switch (click.kind()) {
             case WRITE -> client.write(click.target());
-            case READ -> client.read(click.target());
+            case READ -> client.read(click.target(), Model.KEY);
+            case READ_Z -> client.read(click.target(), Model.SECOND_KEY);
             case ADD -> client.add(click.target());
             case BY_ITSELF -> client.startAutomatic();
             case BY_HAND -> client.stopAutomatic();

@@ -14,7 +14,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The lab's client. It records a history of its calls, and never retries. */
+/**
+ * The lab's client. It records a history of its calls, and never retries.
+ *
+ * <p>The history treats two keys as one, because every write changes both alike. A read that sees half a transaction
+ * therefore makes it not linearizable.
+ */
 final class LabClient {
     private static final long TIMEOUT_NANOS = Model.TIMEOUT_NANOS + 200 * Now.NANOS_PER_MILLI;
     private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
@@ -67,15 +72,21 @@ final class LabClient {
     /** Each write has a unique value, so a read identifies the write that it saw. */
     void write(String worker) {
         lastValue++;
-        call(worker, new Call.Put(Integer.toString(lastValue)), "write a=" + lastValue);
+        call(
+                worker,
+                Model.KEY,
+                new Call.Put(Integer.toString(lastValue)),
+                model.keys().stream()
+                        .map(key -> key + "=" + lastValue)
+                        .collect(Collectors.joining(", ", "write ", "")));
     }
 
-    void read(String worker) {
-        call(worker, new Call.Read(), "read a");
+    void read(String worker, String key) {
+        call(worker, key, new Call.Read(), "read " + key);
     }
 
     void add(String worker) {
-        call(worker, new Call.Add(AMOUNT), "add " + AMOUNT);
+        call(worker, Model.KEY, new Call.Add(AMOUNT), "add " + AMOUNT);
     }
 
     /** Alternates writes and reads through random workers that are not down. */
@@ -98,37 +109,38 @@ final class LabClient {
             if (writes) {
                 write(worker);
             } else {
-                read(worker);
+                read(worker, model.keys().getLast());
             }
         }
         links.time().after(PAUSE_NANOS, () -> next(startedIn, !writes));
     }
 
-    private void call(String worker, Call call, String text) {
+    private void call(String worker, String key, Call call, String text) {
         int number = recording.call(worker, text);
         history.add(new Operation(
                 number, worker, Model.KEY, call, recording.nanos(), Operation.NEVER, new Result.Unknown()));
         recording.explain(Recording.CLIENT, "", "The client asks " + worker + " to " + text + ".");
         if (links.isDown(worker)) {
-            complete(number, new Result.NotApplied(), "The client cannot connect to " + worker + ".");
+            complete(number, key, new Result.NotApplied(), "The client cannot connect to " + worker + ".");
             return;
         }
         links.send(
                 Recording.CLIENT,
                 worker,
                 text,
-                () -> model.submit(worker, call, result -> respond(number, worker, result)));
+                () -> model.submit(worker, key, call, result -> respond(number, worker, key, result)));
         links.time()
                 .after(
                         TIMEOUT_NANOS,
                         () -> complete(
                                 number,
+                                key,
                                 new Result.Unknown(),
                                 "The call to " + worker + " times out: the outcome of “" + text + "” is unknown."));
     }
 
-    private void respond(int number, String worker, Result result) {
-        String text = Captions.response(Model.KEY, result).text();
+    private void respond(int number, String worker, String key, Result result) {
+        String text = Captions.response(key, result).text();
         String meaning = switch (result) {
             case Result.Applied _ -> ": the write is acknowledged";
             case Result.Unknown _ -> ": the write may or may not take effect";
@@ -139,14 +151,14 @@ final class LabClient {
                 worker,
                 Recording.CLIENT,
                 text,
-                () -> complete(number, result, worker + " responds “" + text + "”" + meaning + "."));
+                () -> complete(number, key, result, worker + " responds “" + text + "”" + meaning + "."));
     }
 
-    private void complete(int number, Result result, String description) {
+    private void complete(int number, String key, Result result, String description) {
         Operation call = history.get(number);
         if (call.endNanos() == Operation.NEVER) {
             history.set(number, call.withResult(recording.nanos(), result));
-            recording.respond(number, Captions.response(Model.KEY, result));
+            recording.respond(number, Captions.response(key, result));
             recording.explain(Recording.CLIENT, "", description);
         }
     }

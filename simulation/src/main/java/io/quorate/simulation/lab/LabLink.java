@@ -88,9 +88,10 @@ public final class LabLink {
 
     String beside() throws BadLinkException {
         String name = text("beside").orElse(Experiment.PROTOTYPE);
-        if (!name.equals(Experiment.PROTOTYPE) && InjectedBug.named(name).isEmpty()) {
-            throw new BadLinkException(
-                    "'" + name + "' is neither 'prototype' nor a bug listed by 'quorate simulate --plants'.");
+        if (!Set.of(Experiment.PROTOTYPE, Experiment.SECOND_PARTITION).contains(name)
+                && InjectedBug.named(name).isEmpty()) {
+            throw new BadLinkException("'" + name
+                    + "' is neither 'prototype', 'second-partition' nor a bug listed by 'quorate simulate --plants'.");
         }
         return name;
     }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * refer to roles and wait for conditions, so they work for any seed and any timing of the core.
  */
 final class LessonRunner {
-    private static final List<String> ROLES = List.of("{L}", "{A}", "{B}", "{S}");
+    private static final List<String> ROLES = List.of("{L}", "{A}", "{B}", "{S}", "{Z}");
     private static final int TIMEOUT_MILLIS = 30_000;
     /** Much shorter than a lease. */
     private static final int READ_EVERY_MILLIS = 160;
@@ -29,7 +29,7 @@ final class LessonRunner {
     /** @throws IllegalStateException if a condition of the script times out */
     LessonRunner(Lesson lesson, List<Experiment> both) {
         this.both = both;
-        assignment = both.getFirst().placementOrder();
+        assignment = assignRoles();
         for (String template : lesson.script()) {
             String line = template;
             for (int role = 0; role < ROLES.size(); role++) {
@@ -37,6 +37,12 @@ final class LessonRunner {
             }
             execute(line);
         }
+    }
+
+    private List<String> assignRoles() {
+        List<String> workers = new ArrayList<>(both.getFirst().placementOrder());
+        workers.add(both.getLast().recording().cluster().leader());
+        return workers;
     }
 
     List<Click> clicks() {
@@ -58,7 +64,7 @@ final class LessonRunner {
             case "stop" -> stop(List.of(String.join(" ", rest).split(" \\| ", -1)));
             case "hide" -> detail = new Playback.Detail(rest, detail.revealedAt());
             case "reveal" -> detail = new Playback.Detail(detail.hidden(), now);
-            case "reassign" -> assignment = both.getFirst().placementOrder();
+            case "reassign" -> assignment = assignRoles();
             case "await" -> await(rest, () -> {});
             case "read-until" ->
                 await(rest.subList(1, rest.size()), () -> {
@@ -122,13 +128,20 @@ final class LessonRunner {
         return switch (condition) {
             case "idle" -> side.isIdle();
             case "appended" ->
-                replica.get().log().stream().anyMatch(slot -> slot.text().equals(arguments.getLast()));
-            case "has" -> arguments.getLast().equals("a=" + replica.get().value());
+                replica.get().log().stream()
+                        .anyMatch(slot -> slot.text().equals(String.join(" ", arguments.subList(1, arguments.size()))));
+            case "has" ->
+                arguments
+                        .getLast()
+                        .substring("a=".length())
+                        .equals(replica.get().value());
+            case "locked" -> replica.get().locked();
             case "delays-fence" -> replica.get().holdsBack();
 
             case "spare" -> replica.get().role() == Role.SPARE;
 
             case "suspected" -> cluster.suspected().containsAll(arguments);
+            case "electing" -> cluster.leader().isEmpty();
             case "successor" -> serves && !arguments.contains(cluster.leader());
             case "in-sync" ->
                 serves

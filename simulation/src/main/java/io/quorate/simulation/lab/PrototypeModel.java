@@ -138,7 +138,7 @@ final class PrototypeModel implements Model {
 
     /** The prototype has no atomic add, so it reads the value and writes the sum. */
     @Override
-    public void submit(String id, Call call, Consumer<Result> response) {
+    public void submit(String id, String key, Call call, Consumer<Result> response) {
         PrototypeWorker worker = worker(id);
         worker.submit(() -> {
             switch (call) {

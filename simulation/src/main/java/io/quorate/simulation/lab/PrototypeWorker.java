@@ -114,6 +114,9 @@ final class PrototypeWorker {
     RecordedWorker view() {
         Role role = replicas.contains(id) ? Role.REPLICA : Role.SPARE;
         return new RecordedWorker(
-                state, full, slow, new RecordedWorker.ReplicaView(role, 0, List.of(), 0, 0, false, file.orElse("")));
+                state,
+                full,
+                slow,
+                new RecordedWorker.ReplicaView(role, 0, List.of(), 0, 0, false, file.orElse(""), false));
     }
 }

@@ -33,20 +33,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * The production core with production settings and an optional injected bug: one partition, three replicas and a spare
- * worker.
+ * The production core with production settings and an optional injected bug: four workers, and a partition of three
+ * replicas for each key.
  */
 final class QuorateModel implements Model, Observer {
     /** Recording starts once a leader is serving and the failure detector has learned the heartbeat interval. */
     private static final long WARM_UP_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    private static final SimulatedCluster.Topology TOPOLOGY = new SimulatedCluster.Topology(4, 1, 1, 3, 2);
     private static final Bytes NAME = Bytes.utf8(KEY);
     private static final int WATCH_MILLIS = 1_000;
 
     final SimulatedCluster cluster;
+    private final List<String> keys;
+    private final String shownKey;
     private final LabNetwork links;
     private final PartitionRecorder recorder;
     private final Map<Long, Consumer<ClientReply>> waiting = new HashMap<>();
@@ -56,11 +58,15 @@ final class QuorateModel implements Model, Observer {
     private long watchRequestId;
     private Optional<Revision> watched = Optional.empty();
 
-    QuorateModel(long seed, Optional<InjectedBug> bug) {
-        cluster = new SimulatedCluster(seed, TOPOLOGY, false, bug, _ -> RunProfile.STEADY);
+    QuorateModel(long seed, Optional<InjectedBug> bug, List<String> keys, String shownKey) {
+        this.keys = keys;
+        this.shownKey = shownKey;
+        cluster = new SimulatedCluster(
+                seed, new SimulatedCluster.Topology(4, 1, keys.size(), 3, 2), false, bug, _ -> RunProfile.STEADY);
         links = new LabNetwork(seed, cluster.time, cluster.network, new RecordingBuilder(cluster.time, WARM_UP_NANOS))
                 .connectAll();
-        recorder = new PartitionRecorder(cluster, 0, Optional.of(NAME), links.recording());
+        recorder = new PartitionRecorder(
+                cluster, keys.indexOf(shownKey), Optional.of(Bytes.utf8(shownKey)), links.recording());
         cluster.start(this);
         cluster.time.runUntil(WARM_UP_NANOS);
         cluster.time.listen(recorder);
@@ -69,6 +75,16 @@ final class QuorateModel implements Model, Observer {
     @Override
     public LabNetwork links() {
         return links;
+    }
+
+    @Override
+    public List<String> keys() {
+        return keys;
+    }
+
+    @Override
+    public String shownKey() {
+        return shownKey;
     }
 
     @Override
@@ -157,24 +173,28 @@ final class QuorateModel implements Model, Observer {
     }
 
     @Override
-    public void submit(String worker, Call call, Consumer<Result> answer) {
+    public void submit(String worker, String key, Call call, Consumer<Result> answer) {
         ClientRequest request = switch (call) {
-            case Call.Put put ->
-                new ClientRequest.Write(WriteRequest.of(new Command.Put(NAME, Value.json(put.value()))));
-            case Call.Add add -> new ClientRequest.Write(WriteRequest.of(new Command.Add(NAME, add.amount())));
-            default -> new ClientRequest.Read(ReadRequest.linearizable(NAME));
+            case Call.Put put -> write(name -> new Command.Put(name, Value.json(put.value())));
+            case Call.Add add -> write(name -> new Command.Add(name, add.amount()));
+            default -> new ClientRequest.Read(ReadRequest.linearizable(Bytes.utf8(key)));
         };
         request(worker, request, response -> answer.accept(result(response)));
     }
 
+    private ClientRequest write(Function<Bytes, Command> command) {
+        return new ClientRequest.Write(
+                new WriteRequest(keys.stream().map(Bytes::utf8).map(command).toList(), Optional.empty()));
+    }
+
     /** Omits revisions, so that the checker uses only what the user sees, as it does for the prototype. */
-    private static Result result(ClientReply response) {
+    private Result result(ClientReply response) {
         return switch (response) {
             case ClientReply.Written(Outcome.Applied done) ->
                 new Result.Applied(
                         Optional.empty(),
                         Optional.empty(),
-                        done.result().map(total -> Long.parseLong(total.toString())));
+                        done.result().filter(_ -> keys.size() == 1).map(total -> Long.parseLong(total.toString())));
             case ClientReply.Written(Outcome.Unknown _) -> new Result.Unknown();
             case ClientReply.Read(ReadOutcome.Found found) ->
                 new Result.ReadValue(Optional.of(found.record().value().bytes().toString()), Optional.empty());
@@ -193,7 +213,7 @@ final class QuorateModel implements Model, Observer {
                 worker,
                 new ClientRequest.Watch(new WatchRequest(0, NAME, watched, 0, WatchRequest.MAX_BYTES, WATCH_MILLIS)),
                 response -> {
-                    if (response instanceof ClientReply.Watched(WatchOutcome.Changes changes)) {
+                    if (response instanceof ClientReply.Watched(WatchOutcome.Changes changes, var _)) {
                         deliver(worker, changes);
                         watchLater(requestId, worker, 2 * links.nanos(worker, Recording.CLIENT));
                     }

@@ -26,6 +26,11 @@ public enum Invariant {
     WAITERS_ARE_SERVED("without faults, no client stays blocked while its key has elements"),
     TTL_RUNS_IN_TRUE_TIME("a TTL counts down in true time, regardless of wall clock steps"),
     LINEARIZABLE("the history of each key is linearizable"),
+    STRICTLY_SERIALIZABLE(
+            "transactions and single-key calls take effect atomically, in one order that respects real time"),
+    NO_HALF_TRANSACTION("a restore point or a listing page has all changes of a transaction, or none"),
+    STEPS_ARE_TRUE("a transaction holds its locks when it commits, and a leader confirms only what is final"),
+    TRANSACTIONS_END("without faults, every intent and decision is removed"),
     ANSWERED_IN_TIME("every call gets a response soon after its deadline, unless its worker is lost"),
     /** Liveness in a fault-free run. The command line prints these names, so they cannot change. */
     CALM_SUCCEEDS("without faults, every operation succeeds"),

@@ -1,5 +1,7 @@
 package io.quorate.simulation.machine;
 
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The links between nodes. A message can be delayed, lost or reordered. It can also be duplicated, which models
- * retransmission by the sender; forwarded client requests and their replies are never retransmitted.
+ * retransmission by the sender; forwarded client requests and their replies are never retransmitted. A copy of a
+ * transaction's step may be much later.
  */
 public final class SimulatedNetwork {
     public interface Receiver {
@@ -17,6 +20,11 @@ public final class SimulatedNetwork {
     }
 
     public static final long MIN_DELAY_MICROS = 50;
+
+    /** How many times as often as other messages a step of a transaction is duplicated. */
+    private static final int STEP_DUPLICATION = 3;
+
+    private static final long MAX_STEP_DELAY_MICROS = 150_000;
 
     private final Timeline time;
     private final Map<String, Receiver> receivers = new TreeMap<>();
@@ -109,6 +117,11 @@ public final class SimulatedNetwork {
         boolean once = message instanceof Message.Forward || message instanceof Message.ForwardReply;
         if (!once && time.chance(duplication)) {
             deliverLater(from, to, message);
+        }
+        if (message instanceof Message.Forward(ForwardedRequest request)
+                && request.request() instanceof ClientRequest.Step
+                && time.chance(STEP_DUPLICATION * duplication)) {
+            time.within(MIN_DELAY_MICROS, MAX_STEP_DELAY_MICROS, () -> deliverLater(from, to, message));
         }
     }
 

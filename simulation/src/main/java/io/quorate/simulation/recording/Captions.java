@@ -9,6 +9,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Directive;
@@ -18,9 +19,14 @@ import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
 import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.transaction.TransactionRecord;
+import io.quorate.core.transaction.TransactionReply;
+import io.quorate.core.transaction.TransactionRequest;
+import io.quorate.core.wire.TransactionCodecV1;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.recording.Recording.Response;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Short labels for log entries, messages and calls. */
 public final class Captions {
@@ -29,6 +35,24 @@ public final class Captions {
     private Captions() {}
 
     static String entry(Entry entry) {
+        Optional<String> change = lastChange(entry);
+        return entry.changes().stream()
+                .flatMap(each -> each instanceof Change.RenewSession slot && IdempotencyIds.isTransactionId(slot.id())
+                        ? Stream.of(slot.record().value().bytes())
+                        : Stream.empty())
+                .map(content -> content.isEmpty()
+                        ? change.orElse("end")
+                        : switch (TransactionCodecV1.decode(content)) {
+                            case TransactionRecord.Intent _ -> "lock";
+                            case TransactionRecord.Decision _ ->
+                                change.map(text -> text + " ").orElse("") + "✓";
+                        })
+                .findFirst()
+                .or(() -> change)
+                .orElse("internal");
+    }
+
+    private static Optional<String> lastChange(Entry entry) {
         return entry.changes().stream()
                 .map(change -> switch (change) {
                     case Change.Put put -> pair(put.key(), put.record().value());
@@ -45,8 +69,7 @@ public final class Captions {
                             Change.Checksum _ -> "";
                 })
                 .filter(text -> !text.isEmpty())
-                .reduce((_, later) -> later)
-                .orElse("internal");
+                .reduce((_, later) -> later);
     }
 
     private static String pair(Bytes key, Value value) {
@@ -139,6 +162,15 @@ public final class Captions {
 
     /** Returns an empty string for a watch or a subscriber, which poll continuously. */
     static String call(ClientRequest request) {
+        if (request instanceof ClientRequest.Step step) {
+            return switch (step.request()) {
+                case TransactionRequest.Prepare _ -> "lock";
+                case TransactionRequest.Commit commit -> "commit " + entry(commit.changes());
+                case TransactionRequest.Release _ -> "unlock";
+                case TransactionRequest.MayRelease _ -> "may I unlock?";
+                default -> "";
+            };
+        }
         if (request instanceof ClientRequest.Write(WriteRequest write)) {
             return switch (write.command()) {
                 case Command.Put put -> "write " + pair(put.key(), put.value());
@@ -158,6 +190,10 @@ public final class Captions {
             case ClientReply.Read(ReadOutcome.Found found) ->
                 Response.done("value " + text(found.record().value()));
             case ClientReply.Read(ReadOutcome.Missing _) -> Response.done("not found");
+            case ClientReply.Stepped(var _, TransactionReply reply) ->
+                reply instanceof TransactionReply.Refused || reply instanceof TransactionReply.NotServed
+                        ? Response.REFUSED
+                        : Response.done("ok");
             case ClientReply.Watched _, ClientReply.Polled _, ClientReply.Executed(RunOutcome.Done _) ->
                 Response.done("");
             case ClientReply.Executed(RunOutcome.Unknown _) -> Response.UNKNOWN;

@@ -2,8 +2,10 @@ package io.quorate.simulation.recording;
 
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.transaction.TransactionRequest;
 import io.quorate.simulation.recording.RecordedWorker.EntryView;
 import io.quorate.simulation.recording.RecordedWorker.ReplicaView;
 import io.quorate.simulation.recording.RecordedWorker.Role;
@@ -27,6 +29,10 @@ final class Narrator {
             role(worker, before.copy(), now.copy());
             if (!now.copy().log().isEmpty()) {
                 log(worker, before.copy(), now.copy());
+            }
+            if (before.copy().role() == Role.LEADER
+                    && before.copy().locked() != now.copy().locked()) {
+                describe(worker, "", now.copy().locked() ? "has locked the key." : "has unlocked the key.");
             }
         }
     }
@@ -120,6 +126,8 @@ final class Narrator {
 
     void sent(String worker, String to, Message message) {
         switch (message) {
+            case Message.Forward(ForwardedRequest forwarded)
+            when forwarded.request() instanceof ClientRequest.Step step -> step(worker, to, step.request());
             case Message.Forward _ ->
                 describe(worker, "", "forwards the call to " + to + ", the leader according to its partition map.");
             case Message.ReplicationRequests all
@@ -151,14 +159,30 @@ final class Narrator {
         }
     }
 
+    private void step(String worker, String to, TransactionRequest request) {
+        switch (request) {
+            case TransactionRequest.Prepare _ ->
+                describe(worker, "Prepare", "asks " + to + " to lock its key for a transaction.");
+            case TransactionRequest.Commit _ ->
+                describe(worker, "Resolve", "tells " + to + " that the transaction has committed.");
+            case TransactionRequest.MayRelease _ ->
+                describe(worker, "Abort", "asks " + to + " whether the transaction has aborted.");
+            default -> {}
+        }
+    }
+
     void received(String worker, ClientRequest request) {
-        if (request instanceof ClientRequest.Read
-                && hasLease(worker)
-                && recording.worker(worker).state() == RecordedWorker.State.UP) {
+        RecordedWorker view = recording.worker(worker);
+        if (!(request instanceof ClientRequest.Read) || view.state() != RecordedWorker.State.UP) {
+            return;
+        }
+        if (view.copy().locked() && view.copy().leads()) {
+            describe(worker, "", "holds the read back, because the key is locked.");
+        } else if (hasLease(worker)) {
             describe(
                     worker,
                     "Read",
-                    recording.worker(worker).copy().leaseUntil() == Recording.NEVER
+                    view.copy().leaseUntil() == Recording.NEVER
                             ? "serves the read without confirming its leadership."
                             : "holds a lease, so it serves the read locally.");
         }

@@ -31,10 +31,18 @@ public record RecordedWorker(State state, boolean diskFull, boolean diskSlow, Re
      * @param leaseUntil when a leader's lease expires, or expired
      * @param holdsBack whether it delays a fence because of a lease that it granted
      * @param value the applied value of the displayed key; empty if there is none
+     * @param locked whether the applied state has an intent of a transaction
      */
     public record ReplicaView(
-            Role role, long term, List<EntryView> log, int acks, double leaseUntil, boolean holdsBack, String value) {
-        public static final ReplicaView NONE = new ReplicaView(Role.SPARE, 0, List.of(), 0, 0, false, "");
+            Role role,
+            long term,
+            List<EntryView> log,
+            int acks,
+            double leaseUntil,
+            boolean holdsBack,
+            String value,
+            boolean locked) {
+        public static final ReplicaView NONE = new ReplicaView(Role.SPARE, 0, List.of(), 0, 0, false, "", false);
 
         public boolean leads() {
             return role == Role.LEADER || role == Role.ELECTED;

@@ -7,11 +7,14 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.state.RecoveredReplica;
+import io.quorate.core.transaction.TransactionRecord;
+import io.quorate.core.wire.TransactionCodecV1;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
 import io.quorate.simulation.cluster.SimulatedWorker;
@@ -23,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Builds the views of one partition from the cores of a simulated cluster. */
 final class ViewReader {
@@ -67,9 +71,8 @@ final class ViewReader {
     }
 
     private ReplicaView running(SimulatedWorker worker, ReplicaInspector replica) {
-        String value = key.flatMap(
-                        name -> replica.record(Space.KEYS, name, worker.disk().read(partition, Space.KEYS, name)))
-                .map(record -> record.value().bytes().toString())
+        String value = key.flatMap(name -> applied(worker, replica, Space.KEYS, name))
+                .map(Bytes::toString)
                 .orElse("");
         return new ReplicaView(
                 role(worker, replica),
@@ -81,13 +84,29 @@ final class ViewReader {
                 replica.acknowledgements(replica.last().index()),
                 leaseUntil(worker, replica),
                 replica.awaitsPromise(),
-                value);
+                value,
+                key.isPresent() && hasIntent(worker, replica));
+    }
+
+    /** Reads the slots of the transaction table, which end at the first absent one. */
+    private boolean hasIntent(SimulatedWorker worker, ReplicaInspector replica) {
+        return IntStream.iterate(0, slot -> slot + 1)
+                .mapToObj(slot -> applied(worker, replica, Space.IDEMPOTENCY, IdempotencyIds.ofTransaction(slot)))
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .anyMatch(
+                        slot -> !slot.isEmpty() && TransactionCodecV1.decode(slot) instanceof TransactionRecord.Intent);
+    }
+
+    private Optional<Bytes> applied(SimulatedWorker worker, ReplicaInspector replica, Space space, Bytes name) {
+        return replica.record(space, name, worker.disk().read(partition, space, name))
+                .map(record -> record.value().bytes());
     }
 
     private static ReplicaView stopped(RecoveredReplica replica) {
         List<EntryView> log =
                 entries(replica.log().lastEntries(ENTRIES_SHOWN), replica.last().index(), replica.commitIndex());
-        return new ReplicaView(Role.FOLLOWER, replica.term(), log, 0, 0, false, "");
+        return new ReplicaView(Role.FOLLOWER, replica.term(), log, 0, 0, false, "", false);
     }
 
     private static List<EntryView> entries(List<Entry> entries, long onDisk, long committed) {

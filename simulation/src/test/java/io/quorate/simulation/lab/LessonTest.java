@@ -7,6 +7,7 @@ import io.quorate.simulation.recording.RecordedWorker.Role;
 import io.quorate.simulation.recording.Recording;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,13 @@ class LessonTest {
                             && view.copy().role() != Role.SPARE)
                     .map(RecordedWorker::copy)
                     .toList();
+        }
+
+        RecordedWorker.ReplicaView leaderAt(int stop) {
+            return at(stop).stream()
+                    .filter(RecordedWorker.ReplicaView::leads)
+                    .findFirst()
+                    .orElseThrow();
         }
 
         String responses() {
@@ -166,6 +174,23 @@ class LessonTest {
                         .quorate()
                         .at(3))
                 .hasSize(1);
+    }
+
+    @Test
+    void aKeyStaysLockedUntilTheNextCoordinatorAbortsOrFinishesTheCommit() throws BadLinkException {
+        String responses = "ok unknown z=1 a=1 ok z=3 a=3";
+        Played played = play("transaction", responses, responses);
+        Side home = played.quorate();
+        Side participant = played.beside();
+
+        assertThat(participant.film().trace()).isEqualTo(home.film().trace());
+        assertThat(home.at(3)).noneMatch(RecordedWorker.ReplicaView::leads);
+        assertThat(participant.film().calls().get(2).until())
+                .isGreaterThan(home.stops().get(2).at());
+        assertThat(home.leaderAt(5).value()).isEqualTo("3");
+        assertThat(IntStream.rangeClosed(1, 6).mapToObj(participant::leaderAt))
+                .map(leader -> leader.value() + (leader.locked() ? " locked" : ""))
+                .containsExactly("1", "1 locked", "1 locked", "1", "1 locked", "3");
     }
 
     @Test

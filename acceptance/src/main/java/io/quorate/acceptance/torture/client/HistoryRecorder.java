@@ -54,7 +54,7 @@ public final class HistoryRecorder implements AutoCloseable {
     public int restored(RestoredState state, List<String> used) {
         Set<String> keys = new TreeSet<>(used);
         keys.addAll(state.keys().keySet());
-        keys.removeIf(ScriptCounters::owns);
+        keys.removeIf(CheckedWorkloads::owns);
         for (String key : keys) {
             Result found = state.keys().getOrDefault(key, new Result.ReadValue(Optional.empty(), Optional.empty()));
             write(new Operation(

@@ -84,7 +84,7 @@ public final class SecureRun {
         return CaCertificates.trusted(caCertificate());
     }
 
-    Path caCertificate() {
+    public Path caCertificate() {
         return directory.resolve("c1").resolve("ca.crt");
     }
 

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,8 @@ public final class TorturedCluster implements AutoCloseable {
     private final boolean hasSmallDisk;
     private final Optional<SecureRun> secure;
     private final Map<String, NodeUnderTest> nodes = new LinkedHashMap<>();
+    private final List<NodeUnderTest> clientProcesses = new CopyOnWriteArrayList<>();
+    private final Consumer<String> onUnexpectedExit;
 
     /**
      * @param hasSmallDisk whether a file system is mounted at {@link #smallDisk}
@@ -47,6 +50,7 @@ public final class TorturedCluster implements AutoCloseable {
     TorturedCluster(RunPlan plan, Network network, boolean hasSmallDisk, Consumer<String> onUnexpectedExit) {
         this.plan = plan;
         this.network = network;
+        this.onUnexpectedExit = onUnexpectedExit;
         this.hasSmallDisk = hasSmallDisk;
         this.secure = plan.secure() ? Optional.of(SecureRun.in(plan.directory().resolve("tls"))) : Optional.empty();
         RunPlan.NODES.forEach(id -> {
@@ -114,12 +118,26 @@ public final class TorturedCluster implements AutoCloseable {
 
     /** Returns a new client with an administrator's rights. */
     public QuorateClient client() {
-        QuorateClientBuilder builder = QuorateClient.builder()
-                .address(address(RunPlan.WORKERS.getFirst()))
-                .deadline(QuorateClientBuilder.MAX_DEADLINE);
+        return builder(RunPlan.WORKERS)
+                .deadline(QuorateClientBuilder.MAX_DEADLINE)
+                .build();
+    }
+
+    /** Returns a builder for a client with an administrator's rights and the default deadline. */
+    public QuorateClientBuilder builder(List<String> addressed) {
+        QuorateClientBuilder builder = QuorateClient.builder();
+        addressed.forEach(id -> builder.address(address(id)));
         secure().ifPresent(run ->
                 builder.certificateAuthority(run.caCertificate()).credentials(SecureRun.USER, SecureRun.PASSWORD));
-        return builder.build();
+        return builder;
+    }
+
+    /** Returns a process that is not started yet, and is killed with the cluster. */
+    public NodeUnderTest clientProcess(String id, List<String> command) {
+        Path directory = plan.directory().resolve(id);
+        NodeUnderTest process = new NodeUnderTest(id, directory, directory, command, onUnexpectedExit);
+        clientProcesses.add(process);
+        return process;
     }
 
     public InetSocketAddress redisAddress(String worker) {
@@ -164,6 +182,7 @@ public final class TorturedCluster implements AutoCloseable {
     /** Kills all nodes and prevents restarts. */
     @Override
     public void close() {
+        clientProcesses.forEach(NodeUnderTest::beginFinalKill);
         nodes.values().forEach(NodeUnderTest::beginFinalKill);
         nodes.values().forEach(NodeUnderTest::kill);
     }

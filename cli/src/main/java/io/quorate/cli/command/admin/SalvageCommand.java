@@ -57,6 +57,10 @@ public final class SalvageCommand extends AdminCommand {
                         : "Lost workers: " + String.join(", ", plan.gone())
                                 + ". If one returns, its data is quarantined.");
         lines.add(losses(plan.losses()));
+        if (!plan.losses().isEmpty()) {
+            lines.add(
+                    "A recent transaction with keys in these partitions may be left partly applied, also in other partitions.");
+        }
         lines.addAll(plan.warnings());
         lines.add(lastLine);
         return String.join(System.lineSeparator(), lines);

@@ -198,7 +198,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
                 .address(plan().controllerAddresses().getFirst())
                 .certificateAuthority(securityFiles().caCertificate())
                 .deadline(TIMEOUT)
-                .attemptLimit(TIMEOUT);
+                .attemptTimeout(TIMEOUT);
         CredentialsFile.read(securityFiles().credentials()).addTo(builder);
         return builder.build();
     }

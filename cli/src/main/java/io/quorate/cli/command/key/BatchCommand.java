@@ -7,9 +7,9 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.Output;
-import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
+import io.quorate.client.transaction.CommitResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Runs the writes and reads in a file, and prints the outcome of each.",
             "The file contains a sequence of JSON items, or the body of a POST /batch. Up to 128 items"
                     + " are sent per request, and each succeeds or fails independently. A body with"
-                    + " \"atomic\":true is applied all or nothing.",
+                    + " \"atomic\":true is applied all or nothing, on keys of any partitions.",
             "The exit code is that of the first item that failed."
         })
 public final class BatchCommand extends KeyClientCommand {
@@ -49,16 +49,19 @@ public final class BatchCommand extends KeyClientCommand {
                     + " original outcomes and changes nothing. Default: a random key.")
     private @Nullable String idempotencyKey;
 
+    @Option(names = "--atomic", description = "Applies all items of the file, at most 128, as one transaction.")
+    private boolean atomic;
+
     @Override
     void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
         ValueFile.Repeatable content = new ValueFile(file).repeatable();
-        long requests = BatchInput.validate(content);
+        long requests = BatchInput.validate(content, atomic);
         if (idempotencyKey != null && requests > 1) {
             throw CommandFailedException.usage("--idempotency-key applies to a single batch, but " + file + " contains "
                     + requests + ". Nothing was sent.");
         }
         Optional<RequestFailedException> firstFailure = Optional.empty();
-        try (BatchInput input = new BatchInput(content, CHANGED)) {
+        try (BatchInput input = new BatchInput(content, atomic, CHANGED)) {
             for (long left = requests; left > 0; left--) {
                 BatchInput.Request request = input.next().orElseThrow(() -> CommandFailedException.usage(CHANGED));
                 Optional<RequestFailedException> failure = send(client, request, out);
@@ -99,9 +102,9 @@ public final class BatchCommand extends KeyClientCommand {
 
     private Optional<RequestFailedException> sendAtomic(KeyClient client, List<Command> commands, Output out) {
         try {
-            AtomicResult.Applied applied = client.atomicBatch(commands, Optional.ofNullable(idempotencyKey));
+            CommitResult.Applied applied = client.commit(commands, Optional.ofNullable(idempotencyKey));
             for (int i = 0; i < commands.size(); i++) {
-                ItemLine line = ItemLine.of(commands.get(i), applied, i);
+                ItemLine line = ItemLine.of(commands.get(i), applied.items().get(i));
                 out.print(line.text(), line.json());
             }
             return Optional.empty();

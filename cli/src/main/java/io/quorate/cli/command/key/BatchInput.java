@@ -48,14 +48,19 @@ final class BatchInput implements AutoCloseable {
     }
 
     private final JsonDocuments objects;
+    private final boolean atomic;
     private final String consequence;
     private final Deque<Request> requests = new ArrayDeque<>();
     private final List<BatchItem> pending = new ArrayList<>();
     private long pendingBytes;
     private long items;
 
-    /** @param consequence the sentence appended to error messages */
-    BatchInput(ValueFile.Repeatable content, String consequence) throws CommandFailedException {
+    /**
+     * @param atomic whether the whole input is one atomic batch
+     * @param consequence the sentence appended to error messages
+     */
+    BatchInput(ValueFile.Repeatable content, boolean atomic, String consequence) throws CommandFailedException {
+        this.atomic = atomic;
         this.consequence = consequence;
         try {
             this.objects =
@@ -66,9 +71,9 @@ final class BatchInput implements AutoCloseable {
     }
 
     /** Validates the entire input, so that nothing is sent if any of it is invalid. Returns the number of requests. */
-    static long validate(ValueFile.Repeatable content) throws CommandFailedException {
+    static long validate(ValueFile.Repeatable content, boolean atomic) throws CommandFailedException {
         long count = 0;
-        try (BatchInput input = new BatchInput(content, "Nothing was sent.")) {
+        try (BatchInput input = new BatchInput(content, atomic, "Nothing was sent.")) {
             while (input.next().isPresent()) {
                 count++;
             }
@@ -110,15 +115,21 @@ final class BatchInput implements AutoCloseable {
 
     private void accept(JsonNode object) throws CommandFailedException {
         if (!object.has("items")) {
-            addPending(requireIndependent(item(object)));
+            addPending(item(object));
             return;
         }
-        endBatch();
         List<BatchItem> batch = new ArrayList<>();
         for (JsonNode item : object.path("items")) {
             batch.add(item(item));
         }
         validateBatch(object, batch.size());
+        if (atomic) {
+            for (BatchItem item : batch) {
+                addPending(item);
+            }
+            return;
+        }
+        endBatch();
         if (object.path("atomic").booleanValue(false)) {
             requests.add(new Request.Atomic(commands(batch)));
         } else {
@@ -177,18 +188,24 @@ final class BatchInput implements AutoCloseable {
                 + ". Example of an item: {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. " + consequence);
     }
 
-    private void addPending(BatchItem item) {
+    private void addPending(BatchItem item) throws CommandFailedException {
         long bytes = BatchRequests.bytes(item);
-        if (pending.size() == WriteRequest.MAX_COMMANDS || pendingBytes + bytes > MAX_BATCH_BYTES) {
+        boolean full = pending.size() == WriteRequest.MAX_COMMANDS;
+        if (atomic && (full || pendingBytes + bytes > BatchRequests.MAX_BODY_BYTES)) {
+            throw CommandFailedException.usage("A transaction can have at most " + WriteRequest.MAX_COMMANDS
+                    + " items and 2 MiB of changes. " + consequence);
+        }
+        if (!atomic && (full || pendingBytes + bytes > MAX_BATCH_BYTES)) {
             endBatch();
         }
-        pending.add(item);
+        pending.add(atomic ? item : requireIndependent(item));
         pendingBytes += bytes;
     }
 
     private void endBatch() {
         if (!pending.isEmpty()) {
-            requests.add(new Request.Independent(List.copyOf(pending)));
+            requests.add(
+                    atomic ? new Request.Atomic(commands(pending)) : new Request.Independent(List.copyOf(pending)));
             pending.clear();
             pendingBytes = 0;
         }

@@ -67,7 +67,7 @@ public final class BulkClient {
                 .client(
                         cluster,
                         builder -> builder.deadline(QuorateClientBuilder.MAX_DEADLINE)
-                                .attemptLimit(ATTEMPT_TIMEOUT)
+                                .attemptTimeout(ATTEMPT_TIMEOUT)
                                 .maxAttempts(MAX_REQUESTS)
                                 .retryPolicy(new Retries(out::note)));
     }

@@ -4,11 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.ReadResult;
 import io.quorate.client.WriteResult;
+import io.quorate.client.transaction.CommitResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,15 +34,14 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
     }
 
     /** Returns the line for an item of an atomic batch. */
-    static ItemLine of(Command command, AtomicResult.Applied applied, int number) {
-        AtomicResult.Done done = applied.items().get(number);
+    static ItemLine of(Command command, CommitResult.Item done) {
         if (command instanceof Command.Get) {
             BatchItem read = new BatchItem.Read(command.key());
             return done.found().map(found -> found(read, found)).orElseGet(() -> missing(read));
         }
         return applied(
                 new BatchItem.Write(command),
-                new WriteResult.Applied(applied.revision(), done.existed(), done.sum(), applied.copies()));
+                new WriteResult.Applied(done.revision(), done.existed(), done.sum(), Optional.empty()));
     }
 
     private static ItemLine applied(BatchItem item, WriteResult.Applied applied) {

@@ -145,7 +145,7 @@ public final class MirrorCommand extends RemoteCommand {
                 new WorkerOption()
                         .client(
                                 cluster,
-                                builder -> builder.attemptLimit(BulkClient.ATTEMPT_TIMEOUT)
+                                builder -> builder.attemptTimeout(BulkClient.ATTEMPT_TIMEOUT)
                                         .deadline(BulkClient.ATTEMPT_TIMEOUT)));
     }
 

@@ -31,7 +31,7 @@ class BatchInputTest {
 
         for (Bytes file :
                 List.of(Bytes.utf8(content), Bytes.wrap(("\uFEFF" + content).getBytes(StandardCharsets.UTF_16LE)))) {
-            try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), "")) {
+            try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), false, "")) {
                 assertThat(input.next()).hasValue(new BatchInput.Request.Independent(List.of(item)));
                 assertThat(input.next()).isEmpty();
             }
@@ -44,7 +44,7 @@ class BatchInputTest {
                 List.of("{\"value\": NaN}", "op,key", "{\"op\":\"put\",\"key\":\"k\",\"ttl\":9e9999999999}")) {
             assertThatExceptionOfType(CommandFailedException.class)
                     .isThrownBy(() -> BatchInput.validate(
-                            () -> new ByteArrayInputStream(Bytes.utf8(other).toArray())))
+                            () -> new ByteArrayInputStream(Bytes.utf8(other).toArray()), false))
                     .withMessageContainingAll(
                             "Item 0", "{\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}", "Nothing was sent.")
                     .withMessageNotContaining("Feature");

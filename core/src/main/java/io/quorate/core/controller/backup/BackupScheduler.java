@@ -6,6 +6,7 @@ import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -100,7 +101,7 @@ public final class BackupScheduler {
     }
 
     /** The next round, by worker. */
-    public Map<String, Round> nextRound(ClusterMap map, Now now) {
+    public Map<String, Round> nextRound(ClusterMap map, RoundId id, Now now) {
         partitions.forEach(partition -> partition.missedRounds++);
         reports.values().removeIf(report -> now.hasElapsed(report.receivedNanos(), GAP_MILLIS));
         boolean blocked = !writable
@@ -110,14 +111,7 @@ public final class BackupScheduler {
                 .keySet()
                 .forEach(worker -> rounds.put(
                         worker,
-                        new Round(
-                                plan,
-                                token,
-                                now.monotonicNanos(),
-                                new TreeMap<>(),
-                                new ArrayList<>(),
-                                catalogued(worker),
-                                labelled)));
+                        new Round(plan, token, id, new TreeMap<>(), new ArrayList<>(), catalogued(worker), labelled)));
         for (PartitionRoute route : map.routes().values()) {
             Partition partition = partitions.get(route.partition());
             Optional<Round> leader =

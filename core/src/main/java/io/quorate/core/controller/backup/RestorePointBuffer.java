@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Now;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -28,10 +29,14 @@ final class RestorePointBuffer {
 
     private static final int IDLE_BATCH_POINTS = 30;
 
-    private record CommitPosition(long requestedNanos, LogPosition position) {}
+    /** The rounds whose replies are awaited. */
+    private static final int MAX_OPEN_ROUNDS = 8;
 
     private final int partitions;
-    private final Map<Integer, CommitPosition> received = new TreeMap<>();
+
+    /** The positions by round and partition. */
+    private final NavigableMap<Long, Map<Integer, LogPosition>> rounds = new TreeMap<>();
+
     private List<RestorePoint> buffered = new ArrayList<>();
     private List<LogPosition> lastPositions = List.of();
 
@@ -48,23 +53,23 @@ final class RestorePointBuffer {
         this.partitions = partitions;
     }
 
-    /** A restore point is complete once every partition has replied, in any round. */
+    /** A restore point is complete once every partition has replied in the same round, which makes it a consistent cut. */
     void received(int partition, long requestedNanos, LogPosition position, Now now) {
-        received.put(partition, new CommitPosition(requestedNanos, position));
+        Map<Integer, LogPosition> received = rounds.computeIfAbsent(requestedNanos, _ -> new TreeMap<>());
+        received.put(partition, position);
+        if (rounds.size() > MAX_OPEN_ROUNDS) {
+            rounds.pollFirstEntry();
+        }
         if (received.size() < partitions) {
             return;
         }
-        long tookMillis = received.values().stream()
-                .mapToLong(end -> now.millisSince(end.requestedNanos()))
-                .max()
-                .orElseThrow();
-        List<LogPosition> positions =
-                received.values().stream().map(CommitPosition::position).toList();
+        long tookMillis = now.millisSince(requestedNanos);
+        List<LogPosition> positions = List.copyOf(received.values());
         // Both times are rounded outwards.
         buffered.add(new RestorePoint(now.wallMillis() - tookMillis - 1, now.wallMillis() + 1, positions));
         repeats = positions.equals(lastPositions) ? repeats + 1 : 0;
         lastPositions = positions;
-        received.clear();
+        rounds.headMap(requestedNanos, true).clear();
         if (buffered.size() * partitions > MAX_BUFFERED_POSITIONS) {
             buffered = new ArrayList<>(IntStream.iterate(0, i -> i < buffered.size(), i -> i + 2)
                     .mapToObj(buffered::get)

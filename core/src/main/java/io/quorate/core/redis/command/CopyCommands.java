@@ -87,7 +87,8 @@ final class CopyCommands {
     }
 
     /** The destination is deleted first, because Redis publishes a {@code new} event even if it existed. */
-    private static void replace(Keyspace keyspace, Bytes source, Bytes destination, boolean isMoved) {
+    private static void replace(Keyspace keyspace, Bytes source, Bytes destination, boolean isMoved)
+            throws CommandException {
         Value value = keyspace.valueFor(source, destination, isMoved);
         long expires = keyspace.expiresMillis(source);
         keyspace.delete(destination);

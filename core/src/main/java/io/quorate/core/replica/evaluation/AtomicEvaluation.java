@@ -30,11 +30,14 @@ public sealed interface AtomicEvaluation {
 
     /** @param recordOf returns a key's record; empty if it is missing or expired */
     static AtomicEvaluation of(
-            List<Command> commands, Evaluation evaluation, Function<Bytes, Optional<Record>> recordOf) {
+            List<Command> commands,
+            Function<Bytes, Evaluation> evaluationOf,
+            Function<Bytes, Optional<Record>> recordOf) {
         Map<Bytes, Optional<Record>> after = new LinkedHashMap<>();
         List<ItemResult> items = new ArrayList<>();
         for (Command command : commands) {
             Bytes key = command.key();
+            Evaluation evaluation = evaluationOf.apply(key);
             Optional<Record> current = after.containsKey(key) ? after.get(key) : recordOf.apply(key);
             switch (evaluation.of(command, current)) {
                 case Evaluation.Result.Store(Record record, Optional<Bytes> result) -> {

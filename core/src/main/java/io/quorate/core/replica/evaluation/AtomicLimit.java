@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Limits the bytes that an atomic write changes and reads, because they must fit into one entry and one response. */
 public final class AtomicLimit {
-    private static final int MAX_BYTES = 2 << 20;
+    public static final int MAX_BYTES = 2 << 20;
 
     /** The lower limit for the results of an idempotent write, which are stored in its idempotency record. */
     private static final int MAX_RECORDED_BYTES = 64 << 10;

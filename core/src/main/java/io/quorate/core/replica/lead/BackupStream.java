@@ -1,5 +1,7 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.core.backup.RoundId;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.BackupMessage;
@@ -10,6 +12,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Streams a leader's committed entries to the backup and reports its commit position. */
 public final class BackupStream {
@@ -19,6 +22,12 @@ public final class BackupStream {
     private final WorkerContext context;
     private final Lease lease;
     private long lastEmitted;
+
+    /** The latest round for which the position is fixed. */
+    private RoundId round = RoundId.NONE;
+
+    /** The applied position when the worker heard of that round; null if this leader cannot answer it. */
+    private @Nullable LogPosition cut;
 
     BackupStream(Replica replica, WorkerContext context, Lease lease) {
         this.replica = replica;
@@ -46,11 +55,28 @@ public final class BackupStream {
         }
     }
 
-    /** Reports the last committed entry once the lease confirms it; a deposed leader would omit acknowledged writes. */
-    public void reportCommitPosition(BackupMessage.Round round) {
+    /**
+     * Fixes this partition's position for the worker's latest round. It is called before entries are applied, so no entry
+     * that a message of that round has caused is in the restore point.
+     */
+    void fixPosition(boolean isEstablished) {
+        if (context.round().isAfter(round)) {
+            round = context.round();
+            cut = isEstablished ? replica.table().applied() : null;
+        }
+    }
+
+    /** Reports the position once the lease confirms it; a deposed leader would omit acknowledged writes. */
+    public void reportCommitPosition(BackupMessage.Round asked) {
         emitApplied();
-        Effect end = new Effect.ReportCommitPosition(
-                round, replica.partition, replica.table().applied());
+        fixPosition(true);
+        boolean predatesTransactions = asked.id().epoch() == 0 && context.level() < FeatureLevel.V0_3;
+        LogPosition position =
+                predatesTransactions ? replica.table().applied() : asked.id().equals(round) ? cut : null;
+        if (position == null) {
+            return;
+        }
+        Effect end = new Effect.ReportCommitPosition(asked, replica.partition, position);
         lease.confirm(new Lease.PendingResponse(
                 Origin.NONE, context.nanos(), context.nanos() + CONFIRM_NANOS, () -> context.emit(end), _ -> {}));
     }

@@ -58,6 +58,7 @@ final class Batch {
     private Consumer<Change> listener = _ -> {};
     private boolean mayHavePages;
     private long createdIds;
+    private long removalIndex;
     private long logTimeMillis;
     private ClockOffset offset = ClockOffset.NONE;
     private long closedMillis;
@@ -137,6 +138,11 @@ final class Batch {
         return markers;
     }
 
+    /** Returns the last entry that removed a key. The barrier stands for those of earlier terms. */
+    Revision lastRemoval() {
+        return new Revision(term, removalIndex);
+    }
+
     Bytes newCollectionId(Bytes databasePrefix) {
         return PageKeys.id(databasePrefix, revision(), createdIds++);
     }
@@ -166,7 +172,7 @@ final class Batch {
         } else {
             tail.add(index(), change);
             bytes += EntrySizes.of(change) - EntrySizes.of(changes.set(position, change));
-            listener.accept(change);
+            added(change);
         }
     }
 
@@ -301,6 +307,16 @@ final class Batch {
         }
         changes.add(change);
         bytes += EntrySizes.of(change);
+        added(change);
+    }
+
+    private void added(Change change) {
+        if (change instanceof Change.Delete
+                || change instanceof Change.Clear
+                || change instanceof Change.Barrier
+                || (change instanceof Change.Expire expire && expire.space() == Space.KEYS)) {
+            removalIndex = index();
+        }
         listener.accept(change);
     }
 

@@ -14,7 +14,6 @@ import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.evaluation.IdempotencyRecords;
 import io.quorate.core.replica.evaluation.Sessions;
-import io.quorate.core.replica.evaluation.WriteAttempt;
 import io.quorate.core.replica.state.PendingWrite;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.Lookup;

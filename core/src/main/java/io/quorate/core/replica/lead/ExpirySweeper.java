@@ -11,6 +11,8 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -37,6 +39,7 @@ public final class ExpirySweeper {
     private final LeaderTerm term;
     private final Batch batch;
     private final NotificationSetting notifications;
+    private final Locks locks;
 
     /** The log time before which no slot record is deleted. */
     private final long keepsSlotsUntilMillis;
@@ -48,7 +51,13 @@ public final class ExpirySweeper {
 
     /** The first search is due at once, because a new leader does not know the earliest expiry. */
     ExpirySweeper(
-            Replica replica, WorkerContext context, LeaderTerm term, Batch batch, NotificationSetting notifications) {
+            Replica replica,
+            WorkerContext context,
+            LeaderTerm term,
+            Batch batch,
+            NotificationSetting notifications,
+            Locks locks) {
+        this.locks = locks;
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -121,21 +130,26 @@ public final class ExpirySweeper {
             return;
         }
         List<Bytes> slots = new ArrayList<>();
+        int locked = 0;
         for (Expiries.Due due : expiries.due()) {
             if (logTimeMillis < keepsSlotsUntilMillis
                     && due.space() == Space.IDEMPOTENCY
                     && IdempotencyIds.isSlotId(due.key())) {
                 slots.add(due.key());
+            } else if (due.space() == Space.KEYS && !locks.isEmpty() && locks.blocks(Claim.toRead(due.key()))) {
+                locked++;
             } else {
                 batch.expired(due, events.get());
             }
         }
+        nextMillis = locked > 0 ? Math.min(nextMillis, logTimeMillis) : nextMillis;
+        boolean isFull = expiries.due().size() >= MAX_FOUND && locked < MAX_FOUND;
         RunView view = new RunView(replica, context, batch);
         slots.forEach(id -> view.read(Space.IDEMPOTENCY, id));
         Runnable finish = () -> {
             if (!term.hasEnded()) {
                 boolean isComplete = renew(slots, view);
-                searched(logTimeMillis, expiries, !isComplete || expiries.due().size() >= MAX_FOUND);
+                searched(logTimeMillis, expiries, !isComplete || isFull);
             }
         };
         if (view.hasMisses()) {

@@ -1,9 +1,11 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
@@ -18,12 +20,20 @@ import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.catchup.Replicator;
 import io.quorate.core.replica.catchup.WriteTracer;
+import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
+import io.quorate.core.replica.state.TransactionTable;
 import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.transaction.TransactionId;
+import io.quorate.core.transaction.TransactionPlan;
+import io.quorate.core.transaction.TransactionRecord;
+import io.quorate.core.transaction.TransactionRequest;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -41,6 +51,8 @@ import java.util.List;
  *     WriteTracer} adds timings on request. {@link Runs} evaluates Redis commands, and {@link Waiters} orders the blocking ones.
  * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
+ * <li>Transactions across partitions: the {@link Coordinator} decides those whose home this is, the {@link Participant}
+ *     takes part in the others, and requests wait for their {@link Locks}.
  * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
  *     BackupStream} streams committed entries to a backup.
  * </ul>
@@ -67,8 +79,16 @@ public final class Leader {
     private final ExpirySweeper sweeper;
     private final BackupStream backupStream;
     private final BarrierQueue barrierQueue;
+    private final Locks locks;
+    private final TransactionLog transactionLog;
+    private final Coordinator coordinator;
+    private final Participant participant;
+    private final Transaction.Home home;
     private final long barrier;
     private boolean established;
+
+    /** Whether the leader is established, and knows which keys are locked. */
+    private boolean isServing;
 
     public Leader(Replica replica, WorkerContext context, Directive.Lead directive) {
         this.replica = replica;
@@ -80,22 +100,28 @@ public final class Leader {
         this.replicator = new Replicator(replica, context, term, tracer);
         this.responder = new WriteResponder(context, term, replica.responder(), tracer);
         this.lease = new Lease(replica, context, term);
-        this.reads = new Reads(replica, context, term, lease, batch);
+        this.locks = new Locks(replica.partition, context);
+        this.transactionLog = new TransactionLog(replica, batch);
+        this.coordinator = new Coordinator(replica, context, term, batch, lease, transactionLog);
+        this.home = new Transaction.Home(replica.partition, context, term, locks, coordinator);
+        this.reads = new Reads(replica, context, term, lease, batch, locks);
         this.stall = new StallDetector(replica, context, lease);
         WriteLimits limits = new WriteLimits(replica, context, term, stall, responder);
-        this.writes = new Writes(replica, context, term, batch, lease, limits, responder);
+        this.writes = new Writes(replica, context, term, batch, lease, limits, responder, locks);
+        this.participant = new Participant(replica, context, term, batch, lease, limits, locks, transactionLog);
         NotificationSetting notifications = new NotificationSetting(replica, context, batch);
-        this.runs = new Runs(replica, context, term, batch, lease, limits, notifications);
+        this.runs = new Runs(replica, context, term, batch, lease, limits, notifications, home);
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
         this.feeds = new Feeds(replica, context, lease);
         this.backupStream = new BackupStream(replica, context, lease);
-        this.sweeper = new ExpirySweeper(replica, context, term, batch, notifications);
+        this.sweeper = new ExpirySweeper(replica, context, term, batch, notifications, locks);
         this.barrierQueue = new BarrierQueue(replica, context);
         updateLearners(directive.learners());
     }
 
     public void start() {
+        replica.transactions().load();
         batch.add(new Change.Barrier());
         flush();
         establishIfReady();
@@ -125,18 +151,48 @@ public final class Leader {
 
     /** Handles a client request. The response goes to the replica's {@link Responder}. */
     public void handleRequest(Origin origin, ClientRequest request, long deadlineNanos) {
-        if (!established) {
+        if (!isServing) {
             barrierQueue.add(origin, request, deadlineNanos);
             return;
         }
         switch (request) {
-            case ClientRequest.Write(WriteRequest write) -> writes.write(origin, write, deadlineNanos);
+            case ClientRequest.Write(WriteRequest write) -> writes.write(origin, write, deadlineNanos, null);
+            case ClientRequest.Transact(WriteRequest write, int partitions) ->
+                writes.write(
+                        origin,
+                        write,
+                        deadlineNanos,
+                        new Transaction(
+                                home, TransactionPlan.of(write, partitions), deadlineNanos, AtomicLimit.MAX_BYTES));
+            case ClientRequest.Step step -> handleStep(origin, step, deadlineNanos);
             case ClientRequest.Read(ReadRequest read) -> reads.read(origin, read.key(), deadlineNanos);
             case ClientRequest.Run(RunRequest run) -> runs.run(origin, run, deadlineNanos);
-            case ClientRequest.Scan(ScanRequest scan) -> scans.scan(origin, scan, deadlineNanos);
+            case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions) ->
+                scans.scan(origin, scan, avoidsTransactions, deadlineNanos);
             case ClientRequest.Watch(WatchRequest watch) -> watches.watch(origin, watch, deadlineNanos);
             case ClientRequest.Feed(FeedRequest feed) -> feeds.handle(origin, feed, deadlineNanos);
         }
+    }
+
+    private void handleStep(Origin origin, ClientRequest.Step step, long deadlineNanos) {
+        if (context.rules.observesRounds()) {
+            context.observe(step.round());
+        }
+        switch (step.request()) {
+            case TransactionRequest.Prepare prepare -> participant.prepare(origin, prepare, deadlineNanos);
+            case TransactionRequest.Read read -> participant.read(origin, read, deadlineNanos);
+            case TransactionRequest.ReadPages pages -> participant.readPages(origin, pages, deadlineNanos);
+            case TransactionRequest.Commit commit -> participant.commit(origin, commit);
+            case TransactionRequest.Release(TransactionId id) -> participant.release(origin, id);
+            case TransactionRequest.MayRelease(TransactionId id) -> coordinator.mayRelease(origin, id);
+            case TransactionRequest.Pause(Bytes prefix) ->
+                coordinator.pauses().pause(prefix, reply -> replica.reply(origin, reply));
+            case TransactionRequest.Resume resume -> coordinator.resume(origin, resume.pause(), deadlineNanos);
+        }
+    }
+
+    public TransactionCounts.Totals transactions() {
+        return participant.totals().plus(new TransactionCounts.Totals(coordinator.decisions(), 0, 0, 0, 0, 0, 0));
     }
 
     /** Whether the leader would serve a read from its lease at that time. */
@@ -156,7 +212,9 @@ public final class Leader {
 
     /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
+        locks.serve();
         runs.waiters().serve();
+        coordinator.flush();
         batch.close();
         stall.batchFlushed();
         replicator.replicate();
@@ -176,12 +234,14 @@ public final class Leader {
         if (tracer.isActive()) {
             tracer.committed(committed);
         }
+        backupStream.fixPosition(established);
         replica.committed(committed);
         establishIfReady();
         feeds.poll();
         writes.respondToCommitted();
         runs.respondToCommitted();
         reads.advanced();
+        transactionLog.advanced();
         watches.advanced();
         replicator.commitAdvanced();
     }
@@ -191,8 +251,27 @@ public final class Leader {
             established = true;
             context.changed.set(replica.partition);
             context.emit(new Effect.ReportNow());
+        }
+        if (established && !isServing && replica.transactions().load()) {
+            isServing = true;
+            inheritTransactions();
             barrierQueue.release(this::handleRequest);
             sweeper.tick();
+        }
+    }
+
+    private void inheritTransactions() {
+        List<TransactionTable.Slot> oldestFirst = replica.transactions()
+                .used()
+                .sorted(Comparator.comparing(slot -> slot.record.revision()))
+                .toList();
+        for (TransactionTable.Slot slot : oldestFirst) {
+            transactionLog.inherit(slot.number);
+            if (slot.content() instanceof TransactionRecord.Decision decision) {
+                coordinator.inherit(slot.number, decision);
+            } else if (context.rules.inheritsIntents()) {
+                participant.inherit(slot.number, (TransactionRecord.Intent) slot.content(), slot.record);
+            }
         }
     }
 
@@ -248,8 +327,13 @@ public final class Leader {
         runs.waiters().tick();
         feeds.poll();
         barrierQueue.tick();
-        if (established) {
+        if (isServing) {
             sweeper.tick();
+            locks.tick();
+            participant.tick();
+            coordinator.tick();
+        } else if (established) {
+            establishIfReady();
         }
         stall.tick();
     }
@@ -266,6 +350,9 @@ public final class Leader {
     public void stepDown() {
         term.end();
         responder.stepDown();
+        locks.stepDown();
+        coordinator.pauses().stepDown();
+        transactionLog.stepDown();
         writes.stepDown();
         runs.stepDown();
         lease.stepDown();

@@ -46,6 +46,10 @@ final class NotificationSetting {
         return current;
     }
 
+    boolean mayBeEnabled() {
+        return current == null || !current.flags().isEmpty();
+    }
+
     /** Returns the setting; or loads it, returns empty and calls back, also if the load fails. */
     Optional<KeyspaceEvents> readOrLoad(Runnable callback) {
         if (context.level() < FeatureLevel.V0_3) {

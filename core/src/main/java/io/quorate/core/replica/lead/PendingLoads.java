@@ -3,7 +3,6 @@ package io.quorate.core.replica.lead;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
-import io.quorate.core.replica.evaluation.WriteAttempt;
 import io.quorate.core.replica.state.Replica;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,6 +37,7 @@ final class PendingLoads {
 
     /** Queues the write until the key is loaded. */
     void await(Space space, Bytes key, WriteAttempt attempt) {
+        attempt.isWaiting = true;
         StoreKey storeKey = new StoreKey(space, key);
         Deque<WriteAttempt> queue = waiting.get(storeKey);
         if (queue != null) {
@@ -70,6 +70,11 @@ final class PendingLoads {
     }
 
     private void notLeader(Deque<WriteAttempt> queue) {
-        queue.forEach(attempt -> replica.responder().notLeader(attempt.origin, replica.term()));
+        for (WriteAttempt attempt : queue) {
+            replica.responder().notLeader(attempt.origin, replica.term());
+            if (attempt.transaction != null) {
+                attempt.transaction.end();
+            }
+        }
     }
 }

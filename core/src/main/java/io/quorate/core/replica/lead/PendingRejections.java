@@ -2,7 +2,6 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.core.replica.evaluation.WriteAttempt;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;

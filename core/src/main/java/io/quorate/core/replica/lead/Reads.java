@@ -10,6 +10,8 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
@@ -19,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -29,9 +32,8 @@ import java.util.function.Consumer;
  */
 final class Reads {
     /**
-     * A lookup that is retried once log time has advanced far enough.
+     * A lookup that waits for an entry, which advances log time or has a transaction's changes.
      *
-     * @param index of the entry with that log time
      * @param reject rejects the request with a reason
      */
     record AtLogTime(long index, Origin origin, long deadlineNanos, Runnable retry, Consumer<String> reject) {}
@@ -43,9 +45,11 @@ final class Reads {
     private final LeaderTerm term;
     private final Lease lease;
     private final Batch batch;
+    private final Locks locks;
     private final Deque<AtLogTime> awaitingLogTime = new ArrayDeque<>();
 
-    Reads(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Batch batch) {
+    Reads(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Batch batch, Locks locks) {
+        this.locks = locks;
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -60,7 +64,53 @@ final class Reads {
             return;
         }
         lease.renew();
-        lookUp(new PendingRead(origin, key, context.nanos(), deadlineNanos));
+        start(new PendingRead(origin, key, context.nanos(), deadlineNanos));
+    }
+
+    private void start(PendingRead read) {
+        if (isLocked(read.key()) || (isResolving() && batch.isUncommitted(Space.KEYS, read.key()))) {
+            afterTransactions(
+                    Claim.toRead(read.key()),
+                    read.origin(),
+                    read.deadlineNanos(),
+                    () -> lookUp(read),
+                    (problem, detail) -> reject(read.origin(), problem, detail));
+        } else {
+            lookUp(read);
+        }
+    }
+
+    private boolean isLocked(Bytes key) {
+        return !locks.isEmpty() && context.rules.readsWaitForIntents() && locks.blocks(Claim.toRead(key));
+    }
+
+    private boolean isResolving() {
+        return locks.releasedIndex() > replica.table().applied().index();
+    }
+
+    /**
+     * Continues once the applied state has the changes of all transactions on these keys that may have committed. Those that
+     * lock the keys meanwhile are concurrent with the read.
+     */
+    void afterTransactions(
+            Claim claim, Origin origin, long deadlineNanos, Runnable then, BiConsumer<Problem, String> reject) {
+        Runnable unlocked = () -> {
+            if (term.hasEnded() || !isResolving()) {
+                then.run();
+            } else {
+                atLogTime(new AtLogTime(
+                        locks.releasedIndex(),
+                        origin,
+                        deadlineNanos,
+                        then,
+                        detail -> reject.accept(Problem.NO_QUORUM, detail)));
+            }
+        };
+        if (!locks.isEmpty() && context.rules.readsWaitForIntents() && locks.blocks(claim)) {
+            locks.await(claim, deadlineNanos, unlocked, detail -> reject.accept(Problem.OVERLOADED, detail));
+        } else {
+            unlocked.run();
+        }
     }
 
     private void lookUp(PendingRead read) {
@@ -84,6 +134,14 @@ final class Reads {
             replica.responder().notLeader(read.origin(), replica.term());
             return;
         }
+        if (!locks.isEmpty()
+                && found.isPresent()
+                && found.get().expiredAt(batch.logTimeMillis())
+                && isLocked(read.key())) {
+            // The transaction may have found the key unexpired.
+            start(read);
+            return;
+        }
         Optional<Record> value = found.filter(record -> !record.expiredAt(logTimeMillis));
         Optional<Record> expiring = value.filter(
                 record -> record.expiresMillis() != Record.NEVER && record.expiredAt(batch.logTimeMillis()));
@@ -94,7 +152,7 @@ final class Reads {
                     batch.advanceTimeTo(expiring.get().expiresMillis()),
                     read.origin(),
                     read.deadlineNanos(),
-                    () -> lookUp(read),
+                    () -> start(read),
                     detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
         } else {
             confirmAndRespond(read, Optional.empty(), applied);
@@ -146,7 +204,8 @@ final class Reads {
                 .toList();
         awaitingLogTime.removeAll(late);
         late.forEach(wait -> wait.reject()
-                .accept("the quorum of partition " + replica.partition + " did not confirm a key's expiry in time"));
+                .accept("the quorum of partition " + replica.partition
+                        + " did not confirm a key's latest change in time"));
         awaitingLogTime.forEach(wait -> context.wakeBy(wait.deadlineNanos()));
     }
 

@@ -25,6 +25,7 @@ import io.quorate.core.wire.RunCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,8 +156,13 @@ final class RunLog {
             batch.close();
         }
         writes.forEach(used -> write(used, view));
-        keyspace.collectionPages().forEachChange(batch::mergePage);
-        keyspace.droppedIds().forEach(batch::dropPages);
+        BiConsumer<Bytes, Bytes> writePage = (key, content) -> {
+            if (!view.remote().takePage(key, content)) {
+                batch.mergePage(key, content);
+            }
+        };
+        keyspace.collectionPages().forEachChange(writePage);
+        keyspace.droppedIds().forEach(id -> writePage.accept(id, Bytes.EMPTY));
         for (Publication each : keyspace.publications()) {
             batch.add(
                     new Change.Publish(new Publication(each.channel(), each.message(), each.isShard(), predecessor())));
@@ -171,9 +177,14 @@ final class RunLog {
         Command write = used.write(Condition.ALWAYS);
         boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
         Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
-        Change change = batch.evaluation().of(write, before) instanceof Evaluation.Result.Store store
-                ? new Change.Put(write.key(), store.record())
-                : new Change.Delete(write.key());
+        Change change =
+                view.remote().evaluation(write.key(), batch.evaluation()).of(write, before)
+                                instanceof Evaluation.Result.Store store
+                        ? new Change.Put(write.key(), store.record())
+                        : new Change.Delete(write.key());
+        if (view.remote().take(change)) {
+            return;
+        }
         if (used.changesCollection()) {
             batch.merge(write.key(), change);
         } else {

@@ -11,6 +11,7 @@ import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.evaluation.RemoteKeys;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.Lookup;
@@ -43,6 +44,9 @@ final class RunView implements PartitionView {
     private final Set<StoreKey> misses = new LinkedHashSet<>();
     private final Map<ScanRequest, ScannedKeys> pages = new LinkedHashMap<>();
     private final List<Integer> seeds = new ArrayList<>();
+    private @Nullable Transaction transaction;
+    private RemoteKeys remote = RemoteKeys.NONE;
+    private boolean hasListed;
     private int usedSeeds;
     private @Nullable ScanRequest missedPage;
     private long requiredIndex;
@@ -56,9 +60,31 @@ final class RunView implements PartitionView {
         this.batch = batch;
     }
 
+    /** Adds the keys that a transaction has got from other partitions. */
+    void include(Transaction acquired) {
+        transaction = acquired;
+        remote = acquired.remote();
+    }
+
+    RemoteKeys remote() {
+        return remote;
+    }
+
+    /** Whether the key is in a partition that this view can tell nothing about. It then reads as absent. */
+    private boolean isUnknown(Bytes key) {
+        return transaction != null && transaction.plan().partitionOf(key) != replica.partition;
+    }
+
+    @Override
+    public boolean areTogether(Bytes one, Bytes other) {
+        return transaction == null
+                || transaction.plan().partitionOf(one) == transaction.plan().partitionOf(other);
+    }
+
     @Override
     public Optional<Bytes> collectionPage(Bytes pageKey) {
-        return read(Space.PAGES, pageKey).map(record -> record.value().bytes());
+        return (remote.hasPage(pageKey) ? remote.page(pageKey) : read(Space.PAGES, pageKey))
+                .map(record -> record.value().bytes());
     }
 
     @Override
@@ -74,7 +100,7 @@ final class RunView implements PartitionView {
 
     @Override
     public Bytes newCollectionId(Bytes databasePrefix) {
-        return batch.newCollectionId(databasePrefix);
+        return remote.newId(batch.newCollectionId(databasePrefix));
     }
 
     @Override
@@ -87,11 +113,14 @@ final class RunView implements PartitionView {
 
     /** Returns the value that a write would replace, if it may own pages. */
     Optional<Value> replaced(Bytes key) {
-        return batch.mayHavePages() ? read(Space.KEYS, key).map(Record::value) : Optional.empty();
+        return batch.mayHavePages() || remote.has(key) ? read(Space.KEYS, key).map(Record::value) : Optional.empty();
     }
 
     @Override
     public Optional<Record> unexpired(Bytes key) {
+        if (remote.has(key)) {
+            return remote.unexpired(key).map(remote.evaluation(key, batch.evaluation())::toWallTime);
+        }
         return read(Space.KEYS, key)
                 .filter(record -> !hasExpired(record.expiresMillis()))
                 .map(batch.evaluation()::toWallTime);
@@ -99,12 +128,11 @@ final class RunView implements PartitionView {
 
     /** Whether a client key has expired, but is not removed yet. */
     boolean isExpired(Bytes key) {
-        return read(Space.KEYS, key)
-                .filter(record -> hasExpired(record.expiresMillis()))
-                .isPresent();
+        return read(Space.KEYS, key).isPresent() && unexpired(key).isEmpty();
     }
 
-    private boolean hasExpired(long expiresMillis) {
+    /** Whether a time in this partition has passed. */
+    boolean hasExpired(long expiresMillis) {
         if (expiresMillis > batch.logTimeMillis()) {
             return false;
         }
@@ -118,6 +146,7 @@ final class RunView implements PartitionView {
     @Override
     public Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
         var request = new ScanRequest(replica.partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+        hasListed = true;
         ScannedKeys keys = pages.get(request);
         if (keys == null || !keys.catchUp(replica.log(), batch.openChanges())) {
             missedPage = missedPage == null ? request : missedPage;
@@ -129,6 +158,9 @@ final class RunView implements PartitionView {
 
     /** Returns a record as stored, expired or not. */
     Optional<Record> read(Space space, Bytes key) {
+        if (space == Space.KEYS && (remote.has(key) || isUnknown(key))) {
+            return remote.has(key) ? remote.stored(key) : Optional.empty();
+        }
         if (requiredIndex != batch.lastAssignedIndex() && batch.isUncommitted(space, key)) {
             requiredIndex = batch.lastAssignedIndex();
         }
@@ -160,7 +192,11 @@ final class RunView implements PartitionView {
     }
 
     boolean hasMisses() {
-        return !misses.isEmpty() || missedPage != null;
+        return !misses.isEmpty() || missedPage != null || remote.hasMisses();
+    }
+
+    boolean hasListed() {
+        return hasListed;
     }
 
     void require(long index) {
@@ -242,5 +278,8 @@ final class RunView implements PartitionView {
     void discardLoaded() {
         stored.clear();
         pages.clear();
+        misses.clear();
+        missedPage = null;
+        usedSeeds = 0;
     }
 }

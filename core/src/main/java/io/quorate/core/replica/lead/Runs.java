@@ -6,6 +6,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -19,9 +20,11 @@ import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.wire.RunCodecV1;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +74,12 @@ final class Runs {
         final RunView view;
         int rounds;
 
+        /** Set if the only unit has keys in several partitions. */
+        @Nullable Transaction transaction;
+
+        /** What the next unit has to wait for. */
+        @Nullable Runnable wait;
+
         /** Set if the request is an attempt of a blocking command. */
         Waiters.@Nullable Waiter waiter;
 
@@ -97,6 +107,7 @@ final class Runs {
     private final Lease lease;
     private final WriteLimits limits;
     private final NotificationSetting notifications;
+    private final Transaction.Home home;
     private final Waiters waiters;
     private final Deque<Evaluated> uncommitted = new ArrayDeque<>();
     private final List<PendingRun> held = new ArrayList<>();
@@ -110,7 +121,9 @@ final class Runs {
             Batch batch,
             Lease lease,
             WriteLimits limits,
-            NotificationSetting notifications) {
+            NotificationSetting notifications,
+            Transaction.Home home) {
+        this.home = home;
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -168,13 +181,19 @@ final class Runs {
         if (!request.writes()) {
             lease.renew();
         }
-        Interpreter.Scope scope = scope(origin, request, programs);
-        return Optional.of(new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch)));
+        TransactionPlan plan = request.spansPartitions()
+                ? TransactionPlan.of(request.units().getFirst(), request.partitions(), notifications.mayBeEnabled())
+                : null;
+        Interpreter.Scope scope =
+                scope(origin, programs, plan == null ? key -> isInPartition(request, key) : plan::hasPartitionOf);
+        PendingRun run = new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch));
+        run.transaction = plan == null ? null : new Transaction(home, plan, deadlineNanos, Budget.MAX_READ_BYTES);
+        return Optional.of(run);
     }
 
-    private Interpreter.Scope scope(Origin origin, RunRequest request, Map<Bytes, ScriptEngine.Program> programs) {
-        return new Interpreter.Scope(
-                origin.user(), context.redis.permissions(origin.user()), programs, key -> isInPartition(request, key));
+    private Interpreter.Scope scope(
+            Origin origin, Map<Bytes, ScriptEngine.Program> programs, Predicate<Bytes> isInPartition) {
+        return new Interpreter.Scope(origin.user(), context.redis.permissions(origin.user()), programs, isInPartition);
     }
 
     private Keyspace keyspace(RunRequest request, KeyspaceEvents events, RunView view) {
@@ -186,7 +205,7 @@ final class Runs {
 
     private boolean hasReply(Origin origin, RunRequest request, RunView view) {
         Keyspace discarded = keyspace(request, KeyspaceEvents.NONE, view);
-        Reply reply = new Interpreter(discarded, scope(origin, request, Map.of()))
+        Reply reply = new Interpreter(discarded, scope(origin, Map.of(), key -> isInPartition(request, key)))
                 .run(request.units().getFirst());
         return !BlockingCommand.isNullReply(reply)
                 || discarded.collectionPages().hasMissed();
@@ -238,16 +257,29 @@ final class Runs {
         // Without a whole chain of records it is unknown which units have run.
         boolean isReplayed = !run.view.hasMisses();
         long maxReplyBytes = run.request.writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
+        run.wait = null;
+        if (run.transaction != null && isReplayed && log.hasNext() && !run.transaction.isReady()) {
+            acquire(run, run.transaction);
+            return;
+        }
         while (log.hasNext()
+                && run.wait == null
                 && !run.view.hasMisses()
                 && log.replyBytes() < maxReplyBytes
                 && (log.replies().isEmpty() || !context.scripts.isExhausted())
                 && !log.isFull()) {
             evaluateNext(run, log);
         }
+        if (run.wait != null && log.replies().isEmpty()) {
+            run.wait.run();
+            return;
+        }
         if (!isReplayed || log.replies().isEmpty()) {
             load(run);
             return;
+        }
+        if (run.transaction != null) {
+            run.transaction.decide();
         }
         log.finish();
         if (run.waiter != null && BlockingCommand.isNullReply(log.replies().getFirst())) {
@@ -292,6 +324,9 @@ final class Runs {
         context.scripts.charge(interpreter.work());
         boolean isExceeded = keyspace.budget().isExceeded();
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
+        if (!run.view.hasMisses() && mustWait(run, keyspace)) {
+            return;
+        }
         if (isExceeded && (run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1) || !run.view.hasMisses())) {
             context.redis.budgetExceeded();
             log.add(keyspace.budget().failure());
@@ -308,11 +343,54 @@ final class Runs {
         }
     }
 
+    /** Whether the unit has used keys that it has not locked, or that a transaction has. Its result is then discarded. */
+    private boolean mustWait(PendingRun run, Keyspace keyspace) {
+        Transaction transaction = run.transaction;
+        if (transaction != null) {
+            if (transaction.plan().addUndeclared(keyspace.usedKeys())) {
+                run.wait = () -> acquire(run, transaction);
+            }
+        } else if (!home.locks().isEmpty()) {
+            Claim claim = Claim.of(keyspace, run.view.hasListed());
+            if (home.locks().blocks(claim)
+                    && (run.request.writes()
+                            ? context.rules.writesWaitForIntents()
+                            : context.rules.readsWaitForIntents())) {
+                run.wait = () -> {
+                    run.view.discardLoaded();
+                    home.locks()
+                            .await(
+                                    claim,
+                                    run.deadlineNanos,
+                                    () -> start(run),
+                                    detail -> reject(run.origin, Problem.OVERLOADED, detail));
+                    release(run);
+                };
+            }
+        }
+        return run.wait != null;
+    }
+
+    private void acquire(PendingRun run, Transaction transaction) {
+        run.view.discardLoaded();
+        transaction.acquire(
+                () -> {
+                    run.view.include(transaction);
+                    start(run);
+                },
+                failure -> reject(run.origin, failure.problem(), failure.detail()));
+    }
+
     private void load(PendingRun run) {
+        if (run.transaction != null && run.transaction.remote().hasMisses()) {
+            run.view.discardLoaded();
+            run.transaction.readMissedPages();
+            return;
+        }
         for (Unit unit : run.request.units().subList(1, run.request.units().size())) {
             LeaderCommands.storedKeys(unit, run.request.database()).forEach(run.view::prefetch);
         }
-        if (++run.rounds > CONCURRENT_ROUNDS && exclusive == null) {
+        if (++run.rounds > CONCURRENT_ROUNDS && exclusive == null && run.transaction == null) {
             exclusive = run;
         }
         run.view.load(() -> start(run), () -> notLeader(run));
@@ -323,8 +401,11 @@ final class Runs {
         release(run);
     }
 
-    /** Resumes the writes that this request held back. */
+    /** Unlocks the request's keys, and resumes the writes that it held back. */
     private void release(PendingRun run) {
+        if (run.transaction != null) {
+            run.transaction.end();
+        }
         if (exclusive == run) {
             exclusive = null;
             List<PendingRun> resumed = List.copyOf(held);

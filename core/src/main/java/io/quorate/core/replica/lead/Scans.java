@@ -11,6 +11,7 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
@@ -30,7 +31,12 @@ final class Scans {
 
     /** @param arrivedMillis the log time at which the scan arrived */
     private record PendingScan(
-            Origin origin, ScanRequest request, long arrivedNanos, long arrivedMillis, long deadlineNanos) {}
+            Origin origin,
+            ScanRequest request,
+            boolean avoidsTransactions,
+            long arrivedNanos,
+            long arrivedMillis,
+            long deadlineNanos) {}
 
     private final Replica replica;
     private final WorkerContext context;
@@ -38,6 +44,7 @@ final class Scans {
     private final Lease lease;
     private final Reads reads;
     private final Batch batch;
+
     private int inFlight;
 
     Scans(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Reads reads, Batch batch) {
@@ -49,7 +56,7 @@ final class Scans {
         this.batch = batch;
     }
 
-    void scan(Origin origin, ScanRequest request, long deadlineNanos) {
+    void scan(Origin origin, ScanRequest request, boolean avoidsTransactions, long deadlineNanos) {
         if (inFlight >= MAX_IN_FLIGHT) {
             respond(
                     origin,
@@ -59,10 +66,26 @@ final class Scans {
         }
         inFlight++;
         lease.renew();
-        readPage(new PendingScan(origin, request, context.nanos(), batch.logTimeMillis(), deadlineNanos));
+        var scan = new PendingScan(
+                origin, request, avoidsTransactions, context.nanos(), batch.logTimeMillis(), deadlineNanos);
+        reads.afterTransactions(
+                Claim.toList(request.prefix()),
+                origin,
+                deadlineNanos,
+                () -> readPage(scan),
+                (problem, detail) -> reject(scan, problem, detail));
     }
 
     private void readPage(PendingScan scan) {
+        if (term.hasEnded()) {
+            notLeader(scan);
+            return;
+        }
+        if (scan.avoidsTransactions()
+                && !context.rules.servesUnpausedListing(replica.transactions().wasUsed())) {
+            reject(scan, Problem.CONDITION_FAILED, "partition " + replica.partition + " takes part in transactions");
+            return;
+        }
         LogPosition applied = replica.table().applied();
         replica.storeReads().scan(scan.request(), page -> found(scan, page, applied), () -> notLeader(scan));
     }
@@ -76,14 +99,14 @@ final class Scans {
                     scan.origin(),
                     scan.deadlineNanos(),
                     () -> readPage(scan),
-                    detail -> reject(scan, detail)));
+                    detail -> reject(scan, Problem.NO_QUORUM, detail)));
         } else {
             lease.confirm(new Lease.PendingResponse(
                     scan.origin(),
                     scan.arrivedNanos(),
                     scan.deadlineNanos(),
                     () -> respond(scan, page, applied),
-                    detail -> reject(scan, detail)));
+                    detail -> reject(scan, Problem.NO_QUORUM, detail)));
         }
     }
 
@@ -102,9 +125,9 @@ final class Scans {
         replica.responder().respond(origin, new ClientReply.Scanned(outcome));
     }
 
-    private void reject(PendingScan scan, String detail) {
+    private void reject(PendingScan scan, Problem problem, String detail) {
         inFlight--;
-        respond(scan.origin(), new ScanOutcome.NotServed(Problem.NO_QUORUM, detail));
+        respond(scan.origin(), new ScanOutcome.NotServed(problem, detail));
     }
 
     private void notLeader(PendingScan scan) {

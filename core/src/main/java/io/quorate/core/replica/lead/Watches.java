@@ -50,6 +50,8 @@ final class Watches {
      */
     private record Waiting(Origin origin, WatchRequest request, long untilNanos, long startIndex, long examinedIndex) {}
 
+    private record Found(KeyChange change, Revision entry) {}
+
     private final Replica replica;
     private final WorkerContext context;
     private final Lease lease;
@@ -144,7 +146,7 @@ final class Watches {
         WatchRequest request = watch.request();
         long end = context.rules.watchedUpTo(
                 replica.table().applied().index(), replica.log().last().index());
-        List<KeyChange> changes = new ArrayList<>();
+        List<Found> changes = new ArrayList<>();
         long bytes = 0;
         int examined = 0;
         long index = watch.examinedIndex();
@@ -174,7 +176,7 @@ final class Watches {
      * Ends the watch at an entry that cleared keys without listing them. The client first receives the earlier
      * changes, and must then re-read the keys.
      */
-    private void cleared(Waiting watch, List<KeyChange> before, long index) {
+    private void cleared(Waiting watch, List<Found> before, long index) {
         if (before.isEmpty()) {
             reject(
                     watch.origin(),
@@ -201,13 +203,13 @@ final class Watches {
     }
 
     /** Adds the entry's changes from {@code fromItem} on; returns their bytes. */
-    private long add(List<KeyChange> changes, Entry entry, int fromItem, Bytes prefix) {
+    private long add(List<Found> changes, Entry entry, int fromItem, Bytes prefix) {
         long bytes = 0;
         for (int item = fromItem; item < entry.changes().size(); item++) {
             Change change = entry.changes().get(item);
             if (change.clientKey().filter(key -> key.startsWith(prefix)).isPresent()) {
                 KeyChange keyChange = toKeyChange(change, entry, item);
-                changes.add(keyChange);
+                changes.add(new Found(keyChange, Positions.revision(entry.position())));
                 bytes += keyChange.bytes();
             }
         }
@@ -228,7 +230,7 @@ final class Watches {
         };
     }
 
-    private void respond(Origin origin, List<KeyChange> changes, long upTo) {
+    private void respond(Origin origin, List<Found> changes, long upTo) {
         respond(origin, changes, revisionAt(upTo));
     }
 
@@ -236,11 +238,13 @@ final class Watches {
         return new Revision(replica.log().termAt(index), index);
     }
 
-    private void respond(Origin origin, List<KeyChange> changes, Revision upTo) {
-        replica.responder()
-                .respond(
-                        origin,
-                        new ClientReply.Watched(new WatchOutcome.Changes(changes, upTo, context.self.worker())));
+    private void respond(Origin origin, List<Found> found, Revision upTo) {
+        var changes = new WatchOutcome.Changes(found.stream().map(Found::change).toList(), upTo, context.self.worker());
+        List<Revision> entries = found.stream()
+                        .allMatch(each -> each.entry().equals(each.change().revision()))
+                ? List.of()
+                : found.stream().map(Found::entry).toList();
+        replica.responder().respond(origin, new ClientReply.Watched(changes, entries));
     }
 
     /** Responds to the watches whose wait has elapsed. */

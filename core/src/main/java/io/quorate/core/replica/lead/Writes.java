@@ -19,8 +19,9 @@ import io.quorate.core.replica.evaluation.AtomicEvaluation;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.evaluation.Evaluation;
 import io.quorate.core.replica.evaluation.Sessions;
-import io.quorate.core.replica.evaluation.WriteAttempt;
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.OrphanedWrites;
 import io.quorate.core.replica.state.PendingWrite;
@@ -32,6 +33,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's write path: evaluate in arrival order, batch into entries, respond once committed and applied. Unlike in
@@ -53,6 +55,7 @@ final class Writes {
     private final WriteResponder responder;
     private final WriteLimits limits;
     private final Batch batch;
+    private final Locks locks;
     private final PendingLoads loads;
     private final Deduplicator deduplicator;
     private final PendingRejections rejections;
@@ -65,7 +68,9 @@ final class Writes {
             Batch batch,
             Lease lease,
             WriteLimits limits,
-            WriteResponder responder) {
+            WriteResponder responder,
+            Locks locks) {
+        this.locks = locks;
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -78,17 +83,36 @@ final class Writes {
                 replica.partition, context, term.configuration(), this, batch, responder, loads, rejections);
     }
 
-    void write(Origin origin, WriteRequest request, long deadlineNanos) {
+    /** @param transaction null if all keys are in this partition */
+    void write(Origin origin, WriteRequest request, long deadlineNanos, @Nullable Transaction transaction) {
         responder.register(origin, request, deadlineNanos);
-        admit(new WriteAttempt(origin, request, context.nanos(), deadlineNanos));
+        admit(new WriteAttempt(origin, request, deadlineNanos, transaction));
     }
 
     private void resume(WriteAttempt attempt) {
+        attempt.isWaiting = false;
         if (term.hasEnded()) {
             replica.responder().notLeader(attempt.origin, replica.term());
         } else {
             admit(attempt);
         }
+        if (attempt.transaction != null && !attempt.isWaiting) {
+            attempt.transaction.end();
+        }
+    }
+
+    /** Queues the write if a transaction has locked what it needs; returns whether it does. */
+    private boolean waitsForLocks(WriteAttempt attempt, Claim claim) {
+        if (!locks.blocks(claim) || !context.rules.writesWaitForIntents()) {
+            return false;
+        }
+        WriteAttempt later = attempt.withoutLoaded();
+        locks.await(
+                claim,
+                attempt.deadlineNanos,
+                () -> resume(later),
+                detail -> responder.respond(attempt.origin, new Outcome.NotApplied(Problem.OVERLOADED, detail)));
+        return true;
     }
 
     private void admit(WriteAttempt attempt) {
@@ -126,7 +150,7 @@ final class Writes {
             responder.respond(attempt.origin, FLUSHES_OTHER_DATABASES);
         } else if (view.hasMisses()) {
             view.load(() -> clearUnlessMarked(attempt, view), notLeader);
-        } else {
+        } else if (!waitsForLocks(attempt, Claim.toClear())) {
             limits.rejection(attempt.request, attempt.deadlineNanos)
                     .ifPresentOrElse(rejection -> responder.respond(attempt.origin, rejection), () -> clear(attempt));
         }
@@ -143,13 +167,22 @@ final class Writes {
     /** Accepts a write that is not a retry. */
     void accept(WriteAttempt attempt) {
         WriteRequest request = attempt.request;
+        if (attempt.transaction != null && !attempt.transaction.isReady()) {
+            WriteAttempt later = attempt.withoutLoaded();
+            attempt.transaction.acquire(() -> resume(later), failure -> responder.respond(attempt.origin, failure));
+            return;
+        }
+        if (attempt.transaction == null && !locks.isEmpty() && waitsForLocks(attempt, Claim.of(request.commands()))) {
+            return;
+        }
         boolean blind = !request.isRepeatable()
                 && !request.isAtomic()
                 && !batch.mayHavePages()
                 && Evaluation.isBlind(request.command());
         Optional<Bytes> unknown = Optional.empty();
         for (Command command : request.commands()) {
-            boolean isUnknown = known(attempt, Space.KEYS, command.key()) instanceof Lookup.NotInMemory;
+            boolean isUnknown = !attempt.remote().has(command.key())
+                    && known(attempt, Space.KEYS, command.key()) instanceof Lookup.NotInMemory;
             if (isUnknown && unknown.isEmpty()) {
                 unknown = Optional.of(command.key());
             }
@@ -227,7 +260,10 @@ final class Writes {
                 request.name().map(IdempotencyIds::of));
         long logTime = batch.logTimeMillis();
         Evaluation evaluation = batch.evaluation();
-        switch (AtomicEvaluation.of(request.commands(), evaluation, key -> unexpired(attempt, key, logTime))) {
+        switch (AtomicEvaluation.of(
+                request.commands(),
+                key -> attempt.remote().evaluation(key, evaluation),
+                key -> unexpired(attempt, key, logTime))) {
             case AtomicEvaluation.Rejected(Outcome outcome) -> {
                 advanceTimePastExpiries(attempt, logTime);
                 rejected(attempt, outcome);
@@ -249,33 +285,49 @@ final class Writes {
     private void advanceTimePastExpiries(WriteAttempt attempt, long logTimeMillis) {
         for (Command command : attempt.request.commands()) {
             found(attempt, command.key())
-                    .filter(record -> record.expiredAt(logTimeMillis))
+                    .filter(record ->
+                            record.expiredAt(logTimeMillis) && !attempt.remote().has(command.key()))
                     .ifPresent(record -> batch.advanceTimeTo(record.expiresMillis()));
         }
     }
 
     private static Optional<Record> found(WriteAttempt attempt, Bytes key) {
+        if (attempt.remote().has(key)) {
+            return attempt.remote().stored(key);
+        }
         return attempt.known(Space.KEYS, key) instanceof Lookup.Found(Record record)
                 ? Optional.of(record)
                 : Optional.empty();
     }
 
     private static Optional<Record> unexpired(WriteAttempt attempt, Bytes key, long logTimeMillis) {
-        return found(attempt, key).filter(record -> !record.expiredAt(logTimeMillis));
+        return attempt.remote().has(key)
+                ? attempt.remote().unexpired(key)
+                : found(attempt, key).filter(record -> !record.expiredAt(logTimeMillis));
     }
 
     private void appendAccepted(WriteAttempt attempt, List<Change> changes, List<ItemResult> items) {
         ItemResult first = items.getFirst();
+        List<Revision> revisions = attempt.transaction == null
+                ? List.of()
+                : attempt.request.commands().stream()
+                        .map(command -> attempt.remote().revision(command.key(), batch.revision()))
+                        .toList();
         PendingWrite write = attempt.request.isAtomic()
                 ? PendingWrite.evaluated(
-                        attempt.origin, batch.revision(), false, Optional.of(ItemResultsV1.encode(items)))
+                        attempt.origin, batch.revision(), false, Optional.of(ItemResultsV1.encode(items, revisions)))
                 : PendingWrite.evaluated(attempt.origin, batch.revision(), first.existed(), first.result());
         for (Change change : changes.isEmpty() ? List.of(new Change.Time()) : changes) {
-            batch.add(change);
+            if (!attempt.remote().take(change)) {
+                batch.add(change);
+            }
             dropReplacedPages(attempt, change);
             if (context.rules.maySplitWrite()) {
                 batch.close();
             }
+        }
+        if (attempt.transaction != null) {
+            attempt.transaction.decide();
         }
         attempt.request
                 .name()
@@ -293,6 +345,7 @@ final class Writes {
                 .flatMap(key -> found(attempt, key))
                 .map(before -> StoredCollection.idOf(before.value()))
                 .filter(id -> context.rules.dropsReplacedPages(id.equals(kept)))
+                .filter(id -> !attempt.remote().takePage(id, Bytes.EMPTY))
                 .ifPresent(batch::dropPages);
     }
 

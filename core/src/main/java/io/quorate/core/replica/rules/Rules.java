@@ -1,11 +1,13 @@
 package io.quorate.core.replica.rules;
 
+import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.Directive;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The safety rules of a replica, one method each, so that the simulation can override one to inject a bug and check
@@ -227,5 +229,125 @@ public interface Rules {
     /** Whether a session has expired at that log time. All its writes are then rejected, even first attempts. */
     default boolean hasEnded(long endsMillis, long logTimeMillis) {
         return endsMillis <= logTimeMillis;
+    }
+
+    /** Whether an intent locks the keys that its transaction only reads. They could otherwise change before the commit. */
+    default boolean locksReadKeys() {
+        return true;
+    }
+
+    /** Whether a participant votes only once its intent is committed. A failover would otherwise lose the locks. */
+    default boolean votesAfterCommit() {
+        return true;
+    }
+
+    /** Whether a new leader locks the keys of the intents that it inherits. */
+    default boolean inheritsIntents() {
+        return true;
+    }
+
+    /** Whether a write waits for the intents on its keys, whose transactions would otherwise overwrite it. */
+    default boolean writesWaitForIntents() {
+        return true;
+    }
+
+    /** Whether a read waits for an exclusive intent on its key, whose transaction may have committed. */
+    default boolean readsWaitForIntents() {
+        return true;
+    }
+
+    /** Whether a transaction's locks are held until the home's log so far is committed. */
+    default boolean holdsLocksUntilCommit() {
+        return true;
+    }
+
+    /** Whether a decision applies to an intent. A delayed Prepare may have logged another one after the commit. */
+    default boolean commitsIntent(Revision intent, Revision decided) {
+        return intent.equals(decided);
+    }
+
+    /** Whether a leader takes an intent of a later term for resolved. It lacks that intent only because it is deposed. */
+    default boolean acknowledgesLaterIntents() {
+        return false;
+    }
+
+    /** Whether a participant acknowledges a decision only once its changes are committed, because the home then forgets it. */
+    default boolean acknowledgesAfterCommit() {
+        return true;
+    }
+
+    /** Whether a new leader sends the decisions that it inherits. */
+    default boolean resumesDecisions() {
+        return true;
+    }
+
+    /** Whether a transaction without a decision has aborted. An active one may still commit, and so may a later leader's. */
+    default boolean presumesAbort(long transactionTerm, long term, boolean isActive) {
+        return transactionTerm <= term && !isActive;
+    }
+
+    /** Whether a participant releases an old intent. It must not give up on a home that does not answer. */
+    default boolean releasesIntent(boolean hasAborted) {
+        return hasAborted;
+    }
+
+    /** Whether keys that were read without locks are a snapshot. */
+    default boolean acceptsRead(boolean isUnchanged) {
+        return isUnchanged;
+    }
+
+    /** Whether a listing that has not paused transactions may read a partition. */
+    default boolean servesUnpausedListing(boolean hadTransaction) {
+        return !hadTransaction;
+    }
+
+    /** Whether a worker takes the backup round from a transaction's message. A restore point could otherwise hold half of it. */
+    default boolean observesRounds() {
+        return true;
+    }
+
+    /** Whether a worker takes the backup round from a directive. A new leader's predecessor may have answered it. */
+    default boolean observesRoundOfDirectives() {
+        return true;
+    }
+
+    /** Whether an intent waits for the locks of other transactions. */
+    default boolean intentsWaitForLocks() {
+        return true;
+    }
+
+    /** Whether a transaction keeps the intents of others away from its keys in its home partition. */
+    default boolean reservesHomeKeys() {
+        return true;
+    }
+
+    /** Whether the home sends a decision only once it is committed. A failover could otherwise lose it. */
+    default boolean sendsOnlyCommittedDecisions() {
+        return true;
+    }
+
+    /** Whether the home keeps a decision until every participant has acknowledged it. */
+    default boolean repeatsDecisions() {
+        return true;
+    }
+
+    /** Whether a participant asks the home about an old intent, whose release may have been lost. */
+    default boolean asksAboutIntents() {
+        return true;
+    }
+
+    /** Whether a partition's horizon stops at its oldest intent. */
+    default boolean intentsLimitHorizon() {
+        return true;
+    }
+
+    /** Whether a read without locks notices that an absent key may have existed meanwhile. */
+    default boolean tracksRemovals() {
+        return true;
+    }
+
+    /** Returns the order in which a transaction waits for its partitions. It is the same for all, or they could deadlock. */
+    default List<Integer> lockOrder(List<Integer> ascending, int home) {
+        return ascending;
     }
 }

@@ -3,10 +3,12 @@ package io.quorate.core.replica.state;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.replica.table.FrozenTable;
 import io.quorate.core.replica.table.KeyTable;
+import io.quorate.core.transaction.TransactionReply;
 import java.util.Optional;
 
 /** One partition on one worker: its term, its log and its applied state, whatever its role. */
@@ -34,6 +36,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
     private final OrphanedWrites orphans;
     private final LogClock clock;
     private final MessageRing messages;
+    private TransactionTable transactions;
     private int generation;
     private long term;
     private long termSequence;
@@ -63,6 +66,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         this.store = new StoreQueue(context);
         this.storeReads = new StoreReads(this, context);
         this.orphans = new OrphanedWrites(responder);
+        this.transactions = new TransactionTable(this, context);
         this.clock = new LogClock(context);
         this.messages = new MessageRing(context.messages, commitIndex, context.nanos());
     }
@@ -85,6 +89,15 @@ public final class Replica implements WorkerContext.DurabilityListener {
 
     public MessageRing messages() {
         return messages;
+    }
+
+    public TransactionTable transactions() {
+        return transactions;
+    }
+
+    /** Replies to a step of a transaction. */
+    public void reply(Origin origin, TransactionReply reply) {
+        responder.respond(origin, new ClientReply.Stepped(context.round(), reply));
     }
 
     public LogClock clock() {
@@ -181,6 +194,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         while (table.applied().index() < Math.min(commitIndex, log.last().index()) && !installing) {
             Entry entry = log.entryAt(table.applied().index() + 1);
             table.apply(entry);
+            transactions.applied(entry);
             messages.applied(entry, context.nanos());
             orphans.applied(entry);
             role.applied(entry);
@@ -248,6 +262,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         flushedTerm = meta.term();
         flushedPosition = meta.applied();
         table.reset(meta);
+        transactions = new TransactionTable(this, context);
         messages.reset(meta.applied().index(), context.nanos());
         if (!keepSuffix) {
             persist(new LogRecord.BaseSet(partition, generation, meta.applied()));

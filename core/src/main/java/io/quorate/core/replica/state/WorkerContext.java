@@ -1,5 +1,8 @@
 package io.quorate.core.replica.state;
 
+import io.quorate.api.Revision;
+import io.quorate.core.activity.TransactionCounts;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -15,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -61,6 +65,12 @@ public final class WorkerContext {
     public final Rules rules;
     final MessageRing.Pool messages;
     public final ScriptScheduler scripts = new ScriptScheduler(this);
+    public final LeaderCalls calls = new LeaderCalls();
+    public final TransactionCounts transactions = new TransactionCounts();
+
+    /** The horizon of each partition in the last read of a transaction on this worker. */
+    public final Map<Integer, Revision> horizons = new HashMap<>();
+
     public RedisEnvironment redis = RedisEnvironment.NONE;
 
     /** A shared scratch buffer for encoding. */
@@ -84,6 +94,7 @@ public final class WorkerContext {
     /** The position up to which the backup covers each partition; null while no backup runs. */
     public @Nullable Map<Integer, LogPosition> backedUp;
 
+    private RoundId round = RoundId.NONE;
     private List<Effect> effects = new ArrayList<>();
     private BitSet touched = new BitSet();
     private final Deque<PendingRecord> pendingRecords = new ArrayDeque<>();
@@ -161,6 +172,16 @@ public final class WorkerContext {
             // A leader may have a clock offset that it was not allowed to log.
             wakeBy(nanos());
         }
+    }
+
+    /** The latest backup round that this worker has heard of. */
+    public RoundId round() {
+        return round;
+    }
+
+    /** Call it before handling the message that carries the round. */
+    public void observe(RoundId seen) {
+        round = seen.isAfter(round) ? seen : round;
     }
 
     public void emit(Effect effect) {

@@ -3,6 +3,7 @@ package io.quorate.core.controller.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.backup.BackupPlan;
+import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
@@ -25,7 +26,7 @@ class BackupProblemsTest {
         for (int round = 0; round < count; round++) {
             millis += BackupScheduler.ROUND_MILLIS;
             Now now = new Now(millis * Now.NANOS_PER_MILLI, millis);
-            rounds.nextRound(ClusterMap.EMPTY, now);
+            rounds.nextRound(ClusterMap.EMPTY, RoundId.NONE, now);
             rounds.received(new CommitPositions(TOKEN, now.monotonicNanos(), positions), now);
         }
     }

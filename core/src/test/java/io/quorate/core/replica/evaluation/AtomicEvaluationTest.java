@@ -29,7 +29,7 @@ final class AtomicEvaluationTest {
     private AtomicEvaluation of(Command... commands) {
         return AtomicEvaluation.of(
                 List.of(commands),
-                new Evaluation(REVISION, 100, ClockOffset.NONE),
+                _ -> new Evaluation(REVISION, 100, ClockOffset.NONE),
                 key -> Optional.ofNullable(existing.get(key)));
     }
 

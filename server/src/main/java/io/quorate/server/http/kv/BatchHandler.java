@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.IdempotencyKey;
-import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.http.exchange.Exchange;
@@ -142,7 +141,9 @@ public final class BatchHandler {
 
     private void executeAtomically(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
         List<Command> commands = items.stream().map(BatchHandler::command).toList();
-        checkPartition(commands);
+        if (service.map().partitions() == 0) {
+            throw ProblemException.withoutMap();
+        }
         WriteRequest request = parameters.request(commands);
         service.as(exchange.caller())
                 .write(
@@ -159,19 +160,5 @@ public final class BatchHandler {
             case BatchOperation.Write(Command command) -> command;
             case BatchOperation.Get(Bytes key, Condition condition) -> new Command.Get(key, condition);
         };
-    }
-
-    private void checkPartition(List<Command> commands) {
-        int partitions = service.map().partitions();
-        if (partitions == 0) {
-            throw ProblemException.withoutMap();
-        }
-        Partitioning partitioning = new Partitioning(partitions);
-        int first = partitioning.of(commands.getFirst().key());
-        if (commands.stream().anyMatch(each -> partitioning.of(each.key()) != first)) {
-            throw ProblemException.badRequest(
-                    "The keys of an atomic batch must belong to one partition. Give them the same hash tag, as"
-                            + " in {user:7}/name and {user:7}/mail. Nothing was written.");
-        }
     }
 }

@@ -169,10 +169,14 @@ final class BatchResponse {
     /** Writes the per-command results of an atomic batch. */
     static void items(JsonGenerator json, WriteRequest request, Outcome.Applied applied) {
         List<ItemResult> results = ItemResultsV1.of(request, applied);
+        List<Revision> revisions = request.isAtomic() ? ItemResultsV1.revisions(applied) : List.of();
         json.writeArrayPropertyStart("items");
         for (int i = 0; i < results.size(); i++) {
             json.writeStartObject();
             item(json, request.commands().get(i).key(), results.get(i));
+            if (!revisions.isEmpty() && !(request.commands().get(i) instanceof Command.Get)) {
+                json.writeStringProperty("revision", revisions.get(i).toString());
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

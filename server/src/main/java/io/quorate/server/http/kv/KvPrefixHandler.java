@@ -2,11 +2,14 @@ package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.CountScan;
 import io.quorate.core.scan.Delimiters;
 import io.quorate.core.scan.MergedScan;
@@ -23,6 +26,9 @@ import io.quorate.server.http.exchange.Routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
@@ -30,6 +36,9 @@ import tools.jackson.core.JsonGenerator;
 public final class KvPrefixHandler {
     /** The maximum number of concurrent cluster-wide scans. */
     private static final int MAX_SCANS = 4;
+
+    /** The same for listings of one partition, which need little memory. Each request for a lock makes one. */
+    private static final int MAX_TAGGED_LISTINGS = 32;
 
     public static final List<String> LIST_PARAMETERS =
             List.of("prefix", "limit", "cursor", "values", "count", "delimiters");
@@ -40,6 +49,7 @@ public final class KvPrefixHandler {
     private final WorkerService service;
     private final HttpSettings settings;
     private int inFlight;
+    private int taggedListings;
 
     public KvPrefixHandler(WorkerService service, HttpSettings settings) {
         this.service = service;
@@ -61,9 +71,31 @@ public final class KvPrefixHandler {
         if (query.flag("count")) {
             count(exchange, query);
         } else {
-            MergedScan scan = scan(query, withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
-            run(exchange, scan, () -> respond(exchange, query, withValues, scan));
+            page(exchange, query, withValues);
         }
+    }
+
+    private void page(Exchange exchange, Query query, boolean withValues) {
+        Bytes prefix = RequestKeys.prefix(query);
+        Supplier<MergedScan> scans = scans(query, withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
+        int partitions = service.map().partitions();
+        boolean isTagged = partitions > 0
+                && taggedListings < MAX_TAGGED_LISTINGS
+                && new Partitioning(partitions).ofAll(prefix).isPresent();
+        if (!isTagged) {
+            admitScan();
+        }
+        IntConsumer count = isTagged ? change -> taggedListings += change : change -> inFlight += change;
+        count.accept(1);
+        long timeoutMillis = settings.requestTimeoutMillis();
+        var page =
+                new AtomicPage(ScanDriver.host(service, timeoutMillis, exchange), partitions, prefix, scans, scan -> {
+                    count.accept(-1);
+                    respond(exchange, query, withValues, scan);
+                });
+        page.start(
+                service.featureLevel().orElse(FeatureLevel.FIRST) >= FeatureLevel.V0_3,
+                TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
 
     private void count(Exchange exchange, Query query) {
@@ -80,12 +112,12 @@ public final class KvPrefixHandler {
         });
     }
 
-    private MergedScan scan(Query query, ScanDetail detail) {
+    private Supplier<MergedScan> scans(Query query, ScanDetail detail) {
         Bytes prefix = RequestKeys.prefix(query);
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(query);
         Delimiters delimiters = delimiters(query);
-        return new MergedScan(admitScan(), prefix, from, limit, detail, delimiters);
+        return () -> new MergedScan(service.map().partitions(), prefix, from, limit, detail, delimiters);
     }
 
     private static Delimiters delimiters(Query query) {
@@ -135,7 +167,9 @@ public final class KvPrefixHandler {
                     "This request deletes every key with the prefix. Add confirm=yes to proceed. Nothing"
                             + " was deleted.");
         }
-        MergedScan scan = scan(query, ScanDetail.KEYS);
+        Supplier<MergedScan> scans = scans(query, ScanDetail.KEYS);
+        admitScan();
+        MergedScan scan = scans.get();
         run(exchange, scan, () -> deleteAll(exchange, Cursors.next(query), scan));
     }
 

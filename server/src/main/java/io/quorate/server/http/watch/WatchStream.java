@@ -5,6 +5,8 @@ import io.quorate.api.Problem;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.server.http.exchange.Exchange;
@@ -71,20 +73,20 @@ final class WatchStream {
         for (WatchRequest request : watch.nextRequests()) {
             scheduler.requestsInFlight(1);
             service.as(exchange.caller())
-                    .watch(
-                            request,
+                    .send(
+                            new ClientRequest.Watch(request),
                             timeoutMillis + request.waitMillis(),
-                            exchange.guarded(outcome -> handleOutcome(request.partition(), outcome)));
+                            exchange.guarded(reply -> handleReply(request.partition(), (ClientReply.Watched) reply)));
         }
     }
 
-    private void handleOutcome(int partition, WatchOutcome outcome) {
+    private void handleReply(int partition, ClientReply.Watched reply) {
         scheduler.requestsInFlight(-1);
         if (ended) {
             return;
         }
         long bufferedBefore = watch.bufferedBytes();
-        watch.onReply(partition, outcome, scheduler.canBuffer());
+        watch.onReply(partition, reply, scheduler.canBuffer());
         scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
         if (stream == null && watch.failure().isPresent()) {
             endWith(watch.failure().get());

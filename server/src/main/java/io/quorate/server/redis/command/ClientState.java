@@ -15,11 +15,12 @@ import io.quorate.server.redis.pubsub.Subscriptions;
 import io.quorate.server.redis.pubsub.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,20 +30,20 @@ public final class ClientState {
     /** The keys watched for the next transaction. */
     public static final class Watched {
         private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
-        private OptionalInt partition = OptionalInt.empty();
+        private final Set<Integer> partitions = new LinkedHashSet<>();
         private int requested;
         private boolean failed;
 
-        public OptionalInt partition() {
-            return partition;
+        public Set<Integer> partitions() {
+            return partitions;
         }
 
         /** Counts keys whose revisions have been requested; returns false if there are too many. */
-        public boolean add(int inPartition, int keys) {
+        public boolean add(Set<Integer> inPartitions, int keys) {
             if (requested + keys > RedisLimits.MAX_WATCHED) {
                 return false;
             }
-            partition = OptionalInt.of(inPartition);
+            partitions.addAll(inPartitions);
             requested += keys;
             return true;
         }

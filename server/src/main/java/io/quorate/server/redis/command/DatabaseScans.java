@@ -7,7 +7,11 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.scan.AtomicPage;
+import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.List;
@@ -15,7 +19,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
@@ -24,11 +30,14 @@ import java.util.function.Consumer;
  * <p>Database 0 excludes the marked databases. A leader ends a page before every marker, so only a page that starts
  * under a database's prefix can have such keys. The marker is looked up before that page is read.
  */
-final class DatabaseScans {
+final class DatabaseScans implements AtomicPage.Host {
     private final Cluster cluster;
     private final int database;
     private final Permissions permissions;
     private final SortedSet<Integer> skipped = new TreeSet<>();
+
+    /** Whether the current attempt of an {@link AtomicPage} runs without pausing transactions. */
+    private boolean avoidsTransactions;
 
     DatabaseScans(Cluster cluster, int database, Permissions permissions) {
         this.cluster = cluster;
@@ -62,6 +71,41 @@ final class DatabaseScans {
         return skipped;
     }
 
+    /** Reads a page of the largest size that shows no transaction in part. */
+    void page(Bytes prefix, Bytes from, Consumer<MergedScan> callback) {
+        Supplier<MergedScan> scans =
+                () -> new MergedScan(partitions(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
+        new AtomicPage(this, partitions(), prefix, scans, callback)
+                .start(
+                        cluster.isUpgraded(),
+                        TimeUnit.MILLISECONDS.toNanos(cluster.settings().commandTimeoutMillis()));
+    }
+
+    @Override
+    public void send(ClientRequest request, Consumer<ClientReply> callback) {
+        if (request instanceof ClientRequest.Scan scan) {
+            avoidsTransactions = scan.avoidsTransactions();
+            scan(scan.request(), outcome -> callback.accept(new ClientReply.Scanned(outcome)));
+        } else {
+            cluster.send(request, callback);
+        }
+    }
+
+    @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void later(Runnable step) {
+        cluster.after(RETRY_MILLIS, step);
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return false;
+    }
+
     /** Issues partition scans until the whole scan has ended. */
     void scan(PartitionScans scans, Runnable onEnd) {
         advance(scans, new boolean[1], onEnd);
@@ -83,7 +127,7 @@ final class DatabaseScans {
     /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */
     void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
         if (database > 0) {
-            cluster.scan(
+            scanStored(
                     stored(request),
                     outcome ->
                             callback.accept(outcome instanceof ScanOutcome.Page page ? withoutPrefix(page) : outcome));
@@ -94,13 +138,13 @@ final class DatabaseScans {
         if (other > 0 && permissions.canRead(Databases.prefix(other))) {
             scanUnlessMarked(other, request, callback);
         } else {
-            cluster.scan(request, callback);
+            scanStored(request, callback);
         }
     }
 
     private void scanUnlessMarked(int other, ScanRequest request, Consumer<ScanOutcome> callback) {
         Bytes marker = Databases.prefix(other);
-        cluster.scan(new ScanRequest(request.partition(), marker, marker, 1, 1, ScanDetail.VALUES), outcome -> {
+        scanStored(new ScanRequest(request.partition(), marker, marker, 1, 1, ScanDetail.VALUES), outcome -> {
             if (!(outcome instanceof ScanOutcome.Page page)) {
                 callback.accept(outcome);
             } else if (page.records().stream()
@@ -111,9 +155,15 @@ final class DatabaseScans {
                         Optional.of(Databases.end(other)).filter(end -> end.startsWith(request.prefix()));
                 callback.accept(new ScanOutcome.Page(List.of(), 0, next, page.served()));
             } else {
-                cluster.scan(request, callback);
+                scanStored(request, callback);
             }
         });
+    }
+
+    private void scanStored(ScanRequest request, Consumer<ScanOutcome> callback) {
+        cluster.send(
+                new ClientRequest.Scan(request, avoidsTransactions),
+                reply -> callback.accept(((ClientReply.Scanned) reply).outcome()));
     }
 
     private ScanRequest stored(ScanRequest request) {

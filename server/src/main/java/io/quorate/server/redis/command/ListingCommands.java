@@ -119,9 +119,7 @@ final class ListingCommands {
                 callback.accept(new Reply.Array(List.of()));
                 return;
             }
-            MergedScan scan =
-                    new MergedScan(scans.partitions(), glob.prefix(), from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
-            scans.scan(scan, () -> add(scan));
+            scans.page(glob.prefix(), from, this::add);
         }
 
         private void add(MergedScan scan) {

@@ -11,9 +11,25 @@ import java.util.function.Supplier;
  *
  * @param unit called when it is sent, because a transaction needs the results of the WATCH commands before it
  * @param scripts the scripts that it calls
+ * @param spansPartitions whether it is a transaction across partitions, with this one as its home
  */
 public record Call(
-        int partition, int database, Caller caller, Kind kind, List<RunRequest.Script> scripts, Supplier<Unit> unit) {
+        int partition,
+        int database,
+        Caller caller,
+        Kind kind,
+        List<RunRequest.Script> scripts,
+        Supplier<Unit> unit,
+        boolean spansPartitions) {
+    public Call(
+            int partition,
+            int database,
+            Caller caller,
+            Kind kind,
+            List<RunRequest.Script> scripts,
+            Supplier<Unit> unit) {
+        this(partition, database, caller, kind, scripts, unit, false);
+    }
 
     public enum Kind {
         READ,

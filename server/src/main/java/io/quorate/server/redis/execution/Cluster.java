@@ -6,12 +6,12 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
-import io.quorate.api.ScanOutcome;
-import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -150,7 +150,7 @@ public final class Cluster {
         service.as(caller.get()).write(request, timeoutMillis, guarded(callback));
     }
 
-    public void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
-        service.as(caller.get()).scan(request, settings.requestTimeoutMillis(), guarded(callback));
+    public void send(ClientRequest request, Consumer<ClientReply> callback) {
+        service.as(caller.get()).send(request, settings.requestTimeoutMillis(), guarded(callback));
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.LeaderCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,15 +25,40 @@ import java.util.function.ObjLongConsumer;
 /**
  * Sends one connection's calls to their leaders. Each partition has a queue with one request in flight, which keeps the
  * calls in order through retries and failovers. Calls that arrive meanwhile are batched in the next request.
- * Confined to the event loop.
+ * A call across partitions has a queue of its own, and is ordered with the calls that share a key with it. Confined to the
+ * event loop.
  */
 public final class PartitionQueues {
 
     /** A request takes no further call once it has this size. */
     private static final long REQUEST_BYTES = 1 << 20;
 
-    /** @param number the position among all calls of the connection */
-    private record QueuedCall(long number, Call call, Consumer<Reply> callback) {}
+    /**
+     * @param number the position among all calls of the connection
+     * @param queue the partition, or a negative number for a call across partitions
+     * @param keys the stored keys, once they have been needed
+     */
+    private record QueuedCall(long number, long queue, Call call, Consumer<Reply> callback, List<Bytes> keys) {
+        List<Bytes> storedKeys() {
+            if (keys.isEmpty()) {
+                keys.addAll(LeaderCommands.storedKeys(call.unit().get(), call.database()));
+                keys.sort(null);
+            }
+            return keys;
+        }
+
+        /** The keys of a script are not known, and those of a transaction only after the WATCH commands before it. */
+        boolean follows(QueuedCall earlier) {
+            return earlier.number < number
+                    && (earlier.call.kind() == Call.Kind.WATCH
+                            || !earlier.call.scripts().isEmpty()
+                            || !call.scripts().isEmpty()
+                            || earlier.call.unit().get().isTransaction()
+                            || call.unit().get().isTransaction()
+                            || earlier.storedKeys().stream()
+                                    .anyMatch(key -> Collections.binarySearch(storedKeys(), key) >= 0));
+        }
+    }
 
     private static final class PartitionQueue {
         /** The calls without a reply, including those in flight. */
@@ -47,9 +73,10 @@ public final class PartitionQueues {
     private final Runnable onReplies;
 
     /** The queues that have calls. */
-    private final Map<Integer, PartitionQueue> queues = new LinkedHashMap<>();
+    private final Map<Long, PartitionQueue> queues = new LinkedHashMap<>();
 
     private final Deque<QueuedCall> publishing = new ArrayDeque<>();
+    private final List<QueuedCall> spanning = new ArrayList<>();
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
     private long added;
     private int inFlight;
@@ -63,10 +90,13 @@ public final class PartitionQueues {
     }
 
     public void add(Call call, Consumer<Reply> callback) {
-        QueuedCall queued = new QueuedCall(++added, call, callback);
-        queues.computeIfAbsent(call.partition(), _ -> new PartitionQueue())
-                .calls
-                .addLast(queued);
+        added++;
+        var queued = new QueuedCall(
+                added, call.spansPartitions() ? -added : call.partition(), call, callback, new ArrayList<>(0));
+        if (call.spansPartitions()) {
+            spanning.add(queued);
+        }
+        queues.computeIfAbsent(queued.queue(), _ -> new PartitionQueue()).calls.addLast(queued);
         if (call.kind() == Call.Kind.PUBLISH) {
             publishing.addLast(queued);
         }
@@ -110,6 +140,10 @@ public final class PartitionQueues {
                         && (next == null || number < next.calls.getFirst().number())) {
                     next = queue;
                 }
+                if (!queue.isInFlight && queue.calls.getFirst().call().spansPartitions()) {
+                    // The remaining queues were created later, and have only later calls.
+                    break;
+                }
             }
         }
         if (next == null
@@ -123,16 +157,26 @@ public final class PartitionQueues {
 
     /** A message waits for all earlier calls to other partitions, and later calls to other partitions wait for it. */
     private boolean mustWait(QueuedCall queued) {
-        int partition = queued.call().partition();
+        if (!spanning.isEmpty() && followsPending(queued)) {
+            return true;
+        }
+        long partition = queued.queue();
         if (queued.call().kind() == Call.Kind.PUBLISH) {
             return queues.entrySet().stream()
                     .anyMatch(queue -> queue.getKey() != partition
                             && queue.getValue().calls.getFirst().number() < queued.number());
         }
         QueuedCall message = publishing.peekFirst();
-        return message != null
-                && message.number() < queued.number()
-                && message.call().partition() != partition;
+        return message != null && message.number() < queued.number() && message.queue() != partition;
+    }
+
+    private boolean followsPending(QueuedCall queued) {
+        return queued.call().spansPartitions()
+                ? queues.values().stream()
+                        .takeWhile(queue -> queue.calls.getFirst().number() != queued.number())
+                        .flatMap(queue -> queue.calls.stream())
+                        .anyMatch(queued::follows)
+                : spanning.stream().anyMatch(queued::follows);
     }
 
     private void send(PartitionQueue queue) {
@@ -180,7 +224,8 @@ public final class PartitionQueues {
                 break;
             }
         }
-        return request(first, writes, units, scripts);
+        RunRequest request = request(first, writes, units, scripts);
+        return first.spansPartitions() ? request.acrossPartitions() : request;
     }
 
     private RunRequest request(Call first, boolean writes, List<Unit> units, List<RunRequest.Script> scripts) {
@@ -219,18 +264,21 @@ public final class PartitionQueues {
 
     /** Calls without a reply stay in the queue for the next request. */
     private void complete(PartitionQueue queue, List<Reply> replies) {
-        int partition = queue.calls.getFirst().call().partition();
+        long id = queue.calls.getFirst().queue();
         for (Reply reply : replies) {
             QueuedCall done = queue.calls.removeFirst();
             if (done.call().kind() == Call.Kind.PUBLISH) {
                 publishing.removeFirst();
+            }
+            if (done.call().spansPartitions()) {
+                spanning.removeIf(each -> each.number() == done.number());
             }
             done.callback().accept(reply);
         }
         queue.isInFlight = false;
         inFlight--;
         if (queue.calls.isEmpty()) {
-            queues.remove(partition);
+            queues.remove(id);
         }
         onReplies.run();
     }

@@ -87,12 +87,12 @@ final class FeedDriver {
         if (!deliver(running, startNanos + SLICE_NANOS)) {
             schedule(1);
         }
-        long nowMillis = Math.floorDiv(scheduler.nanos(), Now.NANOS_PER_MILLI);
+        long nowMillis = nowMillis();
         synced = running.synced(nowMillis);
         completeSyncs();
         for (FeedRequest request : running.nextRequests(nowMillis)) {
             leaders.accept(request, outcome -> {
-                running.onReply(request, outcome);
+                running.onReply(request, outcome, nowMillis());
                 schedule(0);
             });
         }
@@ -143,5 +143,9 @@ final class FeedDriver {
         List<Sync> waiting = List.copyOf(syncs);
         syncs.clear();
         waiting.forEach(each -> sync(partitions, each.callback()));
+    }
+
+    private long nowMillis() {
+        return Math.floorDiv(scheduler.nanos(), Now.NANOS_PER_MILLI);
     }
 }

@@ -71,7 +71,9 @@ final class BackupCoordinator implements BackupService {
                 .map(pending -> restore.filter(running -> running.restore().equals(pending))
                         .orElseGet(() -> new RestoreScheduler(pending, state, loop.now())));
         backup.ifPresent(running -> {
-            running.scheduler.nextRound(loop.core().map(), loop.now()).forEach(this::send);
+            running.scheduler
+                    .nextRound(loop.core().map(), loop.core().round(loop.now()), loop.now())
+                    .forEach(this::send);
             vertx.setTimer(REPLY_WAIT_MILLIS, _ -> backup.ifPresent(RunningBackup::write));
         });
         if (committed.plan().isPresent() || committed.equals(BackupState.NONE)) {

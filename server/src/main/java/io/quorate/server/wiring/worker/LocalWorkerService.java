@@ -6,9 +6,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.ScanOutcome;
-import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchOutcome;
-import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
@@ -75,7 +73,8 @@ final class LocalWorkerService implements WorkerService {
                 : new LocalWorkerService(loop, store, identity, health, secure, access, activity, other);
     }
 
-    private void request(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+    @Override
+    public void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
         if (request.isAllowedBy(access.of(caller))) {
             activity.count(request);
             loop.request(
@@ -109,7 +108,7 @@ final class LocalWorkerService implements WorkerService {
             case ClientReply.Written(Outcome.Unknown _) -> "unknown";
             case ClientReply.Read(ReadOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Scanned(ScanOutcome.NotServed(Problem problem, String _)) -> problem.type();
-            case ClientReply.Watched(WatchOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Watched(WatchOutcome.NotServed(Problem problem, String _), var _) -> problem.type();
             case ClientReply.Executed(RunOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Executed(RunOutcome.Unknown _) -> "unknown";
             case ClientReply.Executed(RunOutcome.Done done) when done.acks() > 0 -> "applied";
@@ -117,13 +116,14 @@ final class LocalWorkerService implements WorkerService {
                     ClientReply.Executed _,
                     ClientReply.Scanned _,
                     ClientReply.Watched _,
-                    ClientReply.Polled _ -> "served";
+                    ClientReply.Polled _,
+                    ClientReply.Stepped _ -> "served";
         };
     }
 
     @Override
     public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
-        request(
+        send(
                 new ClientRequest.Write(request),
                 timeoutMillis,
                 response -> callback.accept(((ClientReply.Written) response).outcome()));
@@ -131,7 +131,7 @@ final class LocalWorkerService implements WorkerService {
 
     @Override
     public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {
-        request(
+        send(
                 new ClientRequest.Read(request),
                 timeoutMillis,
                 response -> callback.accept(((ClientReply.Read) response).outcome()));
@@ -139,7 +139,7 @@ final class LocalWorkerService implements WorkerService {
 
     @Override
     public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
-        request(
+        send(
                 new ClientRequest.Run(request),
                 timeoutMillis,
                 response -> callback.accept(((ClientReply.Executed) response).outcome()));
@@ -162,22 +162,6 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public OptionalInt featureLevel() {
         return loop.core().isRegistered() ? OptionalInt.of(loop.core().level()) : OptionalInt.empty();
-    }
-
-    @Override
-    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback) {
-        request(
-                new ClientRequest.Scan(request),
-                timeoutMillis,
-                response -> callback.accept(((ClientReply.Scanned) response).outcome()));
-    }
-
-    @Override
-    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
-        request(
-                new ClientRequest.Watch(request),
-                timeoutMillis,
-                response -> callback.accept(((ClientReply.Watched) response).outcome()));
     }
 
     @Override

@@ -37,7 +37,7 @@ final class MessageBatcher {
         private long bytes;
     }
 
-    private record Watched(long requestId, WatchOutcome outcome) {}
+    private record Watched(long requestId, ClientReply.Watched content) {}
 
     private final PeerLinks links;
     private final LongConsumer forwardDropped;
@@ -105,8 +105,8 @@ final class MessageBatcher {
 
     /** Watch replies are deferred and subject to backpressure, because one change may fan out to many watches. */
     void forwardReply(String worker, ForwardedReply reply) {
-        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Watched(WatchOutcome outcome))) {
-            watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, outcome));
+        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Watched content)) {
+            watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, content));
         } else if (reply
                         instanceof
                         ForwardedReply.Replied(long requestId, ClientReply.Polled(FeedOutcome.Messages messages))
@@ -120,8 +120,8 @@ final class MessageBatcher {
     }
 
     private void sendWatched(String worker, Watched reply) {
-        boolean isSmall =
-                !(reply.outcome() instanceof WatchOutcome.Changes(var changes, var _, var _)) || changes.isEmpty();
+        boolean isSmall = !(reply.content().outcome() instanceof WatchOutcome.Changes(var changes, var _, var _))
+                || changes.isEmpty();
         Bytes encoded = isSmall || links.replyWritable(worker)
                 ? encoded(reply)
                 : encoded(notServed(reply, Problem.OVERLOADED, CONGESTED));
@@ -136,11 +136,11 @@ final class MessageBatcher {
     }
 
     private static Watched notServed(Watched reply, Problem problem, String detail) {
-        return new Watched(reply.requestId(), new WatchOutcome.NotServed(problem, detail));
+        return new Watched(reply.requestId(), new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
     }
 
     private Bytes encoded(Watched reply) {
-        return encoded(new ForwardedReply.Replied(reply.requestId(), new ClientReply.Watched(reply.outcome())));
+        return encoded(new ForwardedReply.Replied(reply.requestId(), reply.content()));
     }
 
     private Bytes encoded(ForwardedReply reply) {

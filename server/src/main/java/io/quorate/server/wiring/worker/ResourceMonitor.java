@@ -181,7 +181,8 @@ final class ResourceMonitor {
                 0,
                 WorkerStats.NONE.redis(),
                 WorkerStats.NONE.pubSub(),
-                StoreStats.NONE);
+                StoreStats.NONE,
+                loop.core().transactions(loop.now()));
     }
 
     /** Blocks until this worker leads no partitions, unless it is the only worker. Call off the event loop. */

@@ -91,6 +91,7 @@ final class WorkerActivity {
                         redis.connections(),
                         redis.blockedClients(),
                         now.pubSub().subscriptions(),
-                        redis.cachedScripts()));
+                        redis.cachedScripts()),
+                now.transactions());
     }
 }

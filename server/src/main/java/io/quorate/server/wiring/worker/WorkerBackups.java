@@ -50,7 +50,7 @@ final class WorkerBackups {
                 .computeIfAbsent(
                         report.round(),
                         round -> new BackupMessage.CommitPositions(
-                                round.token(), round.requestedNanos(), new TreeMap<>()))
+                                round.token(), round.id().nanos(), new TreeMap<>()))
                 .positions()
                 .put(report.partition(), report.position());
     }

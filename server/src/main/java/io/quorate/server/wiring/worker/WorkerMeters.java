@@ -65,6 +65,7 @@ public final class WorkerMeters {
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
         meters.bindRedis();
         meters.bindPubSub();
+        meters.bindTransactions();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
         meters.counter(
                 "quorate.log.records",
@@ -101,6 +102,37 @@ public final class WorkerMeters {
                 "quorate.redis.budget.exceeded",
                 "Scripts, transactions and commands that this worker stopped, as their leader, for exceeding a limit.",
                 current -> current.redis().budgetsExceeded());
+    }
+
+    private void bindTransactions() {
+        gauge(
+                "quorate.transactions.open",
+                "Number of intents and decisions of transactions in the partitions that this worker leads.",
+                current -> current.transactions().open());
+        gauge(
+                "quorate.transactions.locked.keys",
+                "Number of keys that transactions across partitions have locked or reserved.",
+                current -> current.transactions().lockedKeys());
+        gauge(
+                "quorate.transactions.waiting",
+                "Number of requests that wait for a locked key.",
+                current -> current.transactions().waiting());
+        gauge(
+                "quorate.transactions.oldest.seconds",
+                "Age of the oldest intent. It grows while the partition that decides it has no leader.",
+                current -> current.transactions().oldestMillis() / 1e3);
+        counter(
+                "quorate.transactions.completed",
+                "Transactions across partitions that this worker has evaluated, whether or not their conditions held.",
+                current -> current.transactions().completed());
+        counter(
+                "quorate.transactions.aborted",
+                "Transactions across partitions that exceeded a limit or could not lock their keys.",
+                current -> current.transactions().aborted());
+        counter(
+                "quorate.transactions.conflicts",
+                "Waits for a locked key, and restarts of transactions.",
+                current -> current.transactions().conflicts());
     }
 
     private void bindPubSub() {

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.activity.TransactionCounts;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.log.LogStats;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
@@ -38,7 +39,8 @@ public record WorkerStats(
         long changesWatched,
         Redis redis,
         PubSubMetrics pubSub,
-        StoreStats store) {
+        StoreStats store,
+        TransactionCounts.Totals transactions) {
     /**
      * The statistics of the Redis server and of the commands that this worker's leaders run.
      *
@@ -65,7 +67,8 @@ public record WorkerStats(
             0,
             new Redis(0, 0, 0, 0, 0),
             new PubSubMetrics(),
-            StoreStats.NONE);
+            StoreStats.NONE,
+            TransactionCounts.Totals.NONE);
 
     /** Adds the statistics of the client servers and the store. */
     WorkerStats with(WatchMetrics watched, Redis ofRedis, PubSubMetrics ofPubSub, StoreStats ofStore) {
@@ -86,6 +89,7 @@ public record WorkerStats(
                 watched.changes(),
                 ofRedis,
                 ofPubSub,
-                ofStore);
+                ofStore,
+                transactions);
     }
 }

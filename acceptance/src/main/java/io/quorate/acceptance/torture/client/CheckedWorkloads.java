@@ -1,0 +1,72 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
+import java.util.Map;
+
+/** The workloads whose calls are not in the history, because each checks its own. */
+public record CheckedWorkloads(
+        ScriptCounters counters,
+        CollectionClients collections,
+        SharedQueue queue,
+        Transfers transfers,
+        LockHolders holders)
+        implements AutoCloseable {
+    public CheckedWorkloads(RunPlan plan, TorturedCluster cluster, Violations violations) {
+        this(
+                new ScriptCounters(cluster, violations),
+                new CollectionClients(cluster, violations),
+                new SharedQueue(cluster, violations),
+                new Transfers(cluster, violations),
+                new LockHolders(plan, cluster, violations));
+    }
+
+    /** Whether a stored key was written by one of these workloads. */
+    static boolean owns(String key) {
+        return ScriptCounters.owns(key)
+                || key.startsWith(Transfers.KEY_PREFIX)
+                || key.startsWith(LockHolder.KEY_PREFIX);
+    }
+
+    public void start(long seed) {
+        counters.start();
+        collections.start(seed);
+        queue.start();
+        transfers.start(seed);
+        holders.start();
+    }
+
+    /** The clients must be stopped and the cluster healthy. */
+    public void check() {
+        counters.check();
+        collections.check();
+        queue.check();
+        transfers.check();
+        holders.check();
+    }
+
+    /** Returns the number of calls by workload and outcome. */
+    public Map<String, Map<String, Long>> counts() {
+        return Map.of(
+                "script",
+                counters.counts(),
+                "collection",
+                collections.counts(),
+                "pop",
+                queue.counts(),
+                "transfer",
+                transfers.counts(),
+                "lock",
+                holders.counts());
+    }
+
+    @Override
+    public void close() {
+        holders.close();
+        transfers.close();
+        counters.close();
+        collections.close();
+        queue.close();
+    }
+}

@@ -1,0 +1,143 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.acceptance.torture.cluster.NodeUnderTest;
+import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.api.Revision;
+import io.quorate.cli.Pause;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/** Runs {@link LockHolder} processes, pauses and kills the one that holds the lock, and checks what they recorded. */
+public final class LockHolders implements AutoCloseable {
+    private static final List<String> HOLDERS = List.of("h1", "h2", "h3");
+    private static final long MAX_FAULT_INTERVAL_MILLIS = 8_000;
+
+    /** A time at which a process considered its lease valid. */
+    record Sample(long nanos, Revision token, String holder) {}
+
+    private final Map<String, NodeUnderTest> processes = new TreeMap<>();
+    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
+    private final Path directory;
+    private final Violations violations;
+    private final Thread faults;
+
+    public LockHolders(RunPlan plan, TorturedCluster cluster, Violations violations) {
+        this.directory = plan.directory();
+        this.violations = violations;
+        this.faults = Thread.ofVirtual().unstarted(() -> injectFaults(new SplittableRandom(plan.seed())));
+        HOLDERS.forEach(id -> processes.put(id, cluster.clientProcess(id, command(cluster, id))));
+    }
+
+    private List<String> command(TorturedCluster cluster, String id) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx48m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LockHolder.class.getName(),
+                file(id).toString(),
+                cluster.secure().map(run -> run.caCertificate().toString()).orElse("")));
+        RunPlan.NODES.forEach(node -> command.add(cluster.address(node)));
+        return command;
+    }
+
+    private Path file(String id) {
+        return directory.resolve(id).resolve("held.txt");
+    }
+
+    public void start() {
+        processes.values().forEach(NodeUnderTest::start);
+        faults.start();
+    }
+
+    /** A pause lasts up to twice the TTL, so some end before the lease expires and some after. */
+    private void injectFaults(SplittableRandom random) {
+        while (Pause.millis(random.nextLong(LockHolder.TTL.toMillis(), MAX_FAULT_INTERVAL_MILLIS))) {
+            NodeUnderTest holder = Collections.max(
+                    processes.values(),
+                    Comparator.comparingLong(each -> file(each.id()).toFile().lastModified()));
+            if (random.nextInt(3) == 0) {
+                counts.merge("holders killed", 1L, Long::sum);
+                holder.kill();
+                holder.start();
+            } else {
+                counts.merge("holders paused", 1L, Long::sum);
+                holder.pause();
+                Pause.millis(random.nextLong(2 * LockHolder.TTL.toMillis()));
+                holder.resume();
+            }
+        }
+    }
+
+    /** Checks the records. The processes must be stopped. */
+    public void check() {
+        List<Sample> samples = HOLDERS.stream().flatMap(this::samples).toList();
+        counts.put("acquired", samples.stream().map(Sample::token).distinct().count());
+        overlap(samples).ifPresent(violations::violation);
+        if (samples.isEmpty()) {
+            violations.violation("the lock was never acquired");
+        }
+    }
+
+    /** In the order of time, each sample must continue the previous lease or have a greater token. */
+    static Optional<String> overlap(List<Sample> unordered) {
+        List<Sample> samples = unordered.stream()
+                .sorted(Comparator.comparingLong(Sample::nanos))
+                .toList();
+        for (int i = 1; i < samples.size(); i++) {
+            Sample before = samples.get(i - 1);
+            Sample after = samples.get(i);
+            int order = after.token().compareTo(before.token());
+            if (order < 0 || (order == 0 && !after.holder().equals(before.holder()))) {
+                return Optional.of("lock holders overlap, or a token did not grow: " + after + " follows " + before);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Stream<Sample> samples(String id) {
+        try {
+            return (Files.exists(file(id)) ? Files.readAllLines(file(id)) : List.<String>of())
+                    .stream()
+                            .map(line -> line.split(" ", 2))
+                            .map(parts -> new Sample(
+                                    Long.parseLong(parts[0]),
+                                    Revision.parse(parts[1]).orElseThrow(),
+                                    id));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the number of leases and of the faults of their holders. */
+    public Map<String, Long> counts() {
+        return new TreeMap<>(counts);
+    }
+
+    @Override
+    public void close() {
+        faults.interrupt();
+        try {
+            faults.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        processes.values().forEach(NodeUnderTest::kill);
+    }
+}

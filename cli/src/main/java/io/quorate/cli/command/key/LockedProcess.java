@@ -1,0 +1,103 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.Pause;
+import io.quorate.cli.Sentence;
+import io.quorate.client.lock.Lease;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Runs a process for no longer than a lease is held. */
+final class LockedProcess {
+    /** The exit code of a shell that does not find a command. */
+    private static final int CANNOT_START = 127;
+
+    /** The time between SIGTERM and SIGKILL while the lease is held. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    /** A lease is reported lost a fifth of its TTL before it expires. SIGKILL is sent after half of that time. */
+    private static final int GRACES_PER_TTL = 10;
+
+    private static final long POLL_MILLIS = 10;
+
+    private final Lease lease;
+    private final Duration graceAfterLoss;
+
+    LockedProcess(Lease lease, Duration timeToLive) {
+        this.lease = lease;
+        this.graceAfterLoss = timeToLive.dividedBy(GRACES_PER_TTL);
+    }
+
+    /** Returns the exit code of the command. A loss of the lease or an interrupt stops it. */
+    int run(List<String> command) throws CommandFailedException, InterruptedException {
+        Process process = start(command);
+        try {
+            CompletableFuture.anyOf(process.onExit(), lease.lost()).get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the lease was closed while its command was running", e);
+        } finally {
+            if (process.isAlive()) {
+                stop(process);
+            }
+        }
+        if (!lease.isHeld()) {
+            throw new CommandFailedException(
+                    ExitCode.UNKNOWN,
+                    "The lock was lost while the command was running: "
+                            + Sentence.terminated(lease.lost().join().detail())
+                            + " The command has ended; check how much of its work is done.");
+        }
+        return process.exitValue();
+    }
+
+    private Process start(List<String> command) throws CommandFailedException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        Map<String, String> environment = builder.environment();
+        environment.put("QUORATE_LOCK_TOKEN", lease.token().toString());
+        // The launcher overrides LC_ALL for the JVM.
+        String locale = environment.remove("QUORATE_CALLER_LC_ALL");
+        if (locale != null) {
+            environment.compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale);
+        }
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new CommandFailedException(
+                    CANNOT_START,
+                    Sentence.terminated(String.valueOf(e.getMessage()).strip()));
+        }
+    }
+
+    /** Descendants are collected before any signal, because a process whose parent has exited is no longer found. */
+    private void stop(Process process) {
+        Set<ProcessHandle> tree = new LinkedHashSet<>(List.of(process.toHandle()));
+        addDescendants(tree);
+        tree.forEach(ProcessHandle::destroy);
+        long killNanos = System.nanoTime() + GRACE.toNanos();
+        while (addDescendants(tree) && killNanos - System.nanoTime() > 0 && Pause.millis(POLL_MILLIS)) {
+            long afterLossNanos = System.nanoTime() + graceAfterLoss.toNanos();
+            if (!lease.isHeld() && afterLossNanos - killNanos < 0) {
+                killNanos = afterLossNanos;
+            }
+        }
+        tree.forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join();
+    }
+
+    /** Returns whether any process is alive. */
+    private static boolean addDescendants(Set<ProcessHandle> tree) {
+        tree.removeIf(each -> !each.isAlive());
+        List<ProcessHandle> roots = tree.stream()
+                .filter(each -> each.parent().filter(tree::contains).isEmpty())
+                .toList();
+        roots.stream().flatMap(ProcessHandle::descendants).forEach(tree::add);
+        return !tree.isEmpty();
+    }
+}

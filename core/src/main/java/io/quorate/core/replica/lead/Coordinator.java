@@ -1,0 +1,203 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Entry;
+import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Pauses;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.transaction.TransactionId;
+import io.quorate.core.transaction.TransactionPlan;
+import io.quorate.core.transaction.TransactionRecord.Decision;
+import io.quorate.core.transaction.TransactionReply;
+import io.quorate.core.transaction.TransactionRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A leader as the home of transactions: it knows which may still commit, logs their decisions, and sends those to the
+ * participants until they have applied them. Aborts are not logged: whatever it does not know has aborted (presumed abort).
+ */
+final class Coordinator {
+    private static final long CALL_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+
+    /** The delay before a commit is sent again, and for which the removal of a decision waits for another change. */
+    private static final long DELAY_NANOS = 50 * Now.NANOS_PER_MILLI;
+
+    private static final class Decided {
+        final int slot;
+        final TransactionId id;
+        final Map<Integer, Entry> unacknowledged;
+
+        Decided(int slot, Decision decision) {
+            this.slot = slot;
+            this.id = decision.id();
+            this.unacknowledged = new TreeMap<>(decision.changes());
+        }
+    }
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private final LeaderTerm term;
+    private final Batch batch;
+    private final Lease lease;
+    private final TransactionLog log;
+    private final Map<TransactionId, TransactionPlan> active = new LinkedHashMap<>();
+    private final Map<TransactionId, Decided> decisions = new HashMap<>();
+    private final Pauses pauses;
+    private final List<Decided> finished = new ArrayList<>();
+    private List<Runnable> retries = new ArrayList<>();
+    private long dueNanos = Long.MAX_VALUE;
+    private long lastNumber;
+
+    Coordinator(Replica replica, WorkerContext context, LeaderTerm term, Batch batch, Lease lease, TransactionLog log) {
+        this.replica = replica;
+        this.context = context;
+        this.term = term;
+        this.batch = batch;
+        this.lease = lease;
+        this.log = log;
+        this.pauses = new Pauses(context, term.number(), active.values());
+    }
+
+    Pauses pauses() {
+        return pauses;
+    }
+
+    int decisions() {
+        return decisions.size();
+    }
+
+    boolean isFull() {
+        return active.size() + decisions.size() + pauses.waiting() >= TransactionLog.MAX_OPEN;
+    }
+
+    void inherit(int slot, Decision decision) {
+        decisions.put(decision.id(), new Decided(slot, decision));
+        if (context.rules.resumesDecisions()) {
+            sendCommits(decision.id());
+        }
+    }
+
+    /** Starts an attempt, which must be {@linkplain #end ended}. */
+    TransactionId begin(TransactionPlan plan) {
+        TransactionId id = new TransactionId(replica.partition, term.number(), ++lastNumber);
+        active.put(id, plan);
+        return id;
+    }
+
+    /** Adds the decision to the open entry, which has the transaction's other changes. */
+    void decide(Decision decision) {
+        decisions.put(decision.id(), new Decided(log.add(decision), decision));
+    }
+
+    /**
+     * Ends an attempt, and unlocks its keys in these partitions.
+     *
+     * @param isEvaluated whether it has read this partition. Its locks are then held until the log so far is committed,
+     *     because that is when it takes effect
+     */
+    void end(TransactionId id, List<Integer> participants, boolean isEvaluated) {
+        boolean waits = isEvaluated
+                && (decisions.containsKey(id)
+                        ? context.rules.sendsOnlyCommittedDecisions()
+                        : context.rules.holdsLocksUntilCommit());
+        log.whenApplied(
+                waits ? batch.lastAssignedIndex() : 0,
+                () -> {
+                    active.remove(id);
+                    Decided decided = decisions.get(id);
+                    for (int partition : participants) {
+                        if (decided == null || !decided.unacknowledged.containsKey(partition)) {
+                            release(id, partition);
+                        }
+                    }
+                    sendCommits(id);
+                    pauses.poll();
+                },
+                () -> {});
+    }
+
+    /** If the request is lost, the participant will ask. */
+    void release(TransactionId id, int partition) {
+        context.calls.send(partition, new TransactionRequest.Release(id), context.nanos() + CALL_NANOS, _ -> {});
+    }
+
+    private void sendCommits(TransactionId id) {
+        Decided decided = decisions.get(id);
+        if (decided != null) {
+            decided.unacknowledged.forEach((partition, changes) -> sendCommit(decided, partition, changes));
+        }
+    }
+
+    private void sendCommit(Decided decided, int partition, Entry changes) {
+        context.calls.send(
+                partition, new TransactionRequest.Commit(decided.id, changes), context.nanos() + CALL_NANOS, reply -> {
+                    if (!(reply instanceof TransactionReply.Done) && context.rules.repeatsDecisions()) {
+                        retries.add(() -> sendCommit(decided, partition, changes));
+                        schedule();
+                    } else if (decided.unacknowledged.remove(partition) != null && decided.unacknowledged.isEmpty()) {
+                        finished.add(decided);
+                        schedule();
+                    }
+                });
+    }
+
+    private void schedule() {
+        dueNanos = Math.min(dueNanos, context.nanos() + DELAY_NANOS);
+        context.wakeBy(dueNanos);
+    }
+
+    /** Removes the decisions that all participants have applied, if that costs no entry of its own. */
+    void flush() {
+        if (!finished.isEmpty() && !batch.openChanges().isEmpty()) {
+            forget();
+        }
+    }
+
+    private void forget() {
+        for (Decided decided : finished) {
+            decisions.remove(decided.id);
+            log.remove(decided.slot);
+        }
+        finished.clear();
+    }
+
+    /** Needs no lease: no later leader can commit an attempt of this term or an earlier one that this log lacks. */
+    void mayRelease(Origin origin, TransactionId id) {
+        boolean hasAborted = !decisions.containsKey(id)
+                && context.rules.presumesAbort(id.term(), term.number(), active.containsKey(id));
+        replica.reply(origin, hasAborted ? TransactionReply.DONE : TransactionReply.REFUSED);
+    }
+
+    /** The lease shows that no successor has committed transactions during the pause. */
+    void resume(Origin origin, TransactionReply.Paused pause, long deadlineNanos) {
+        TransactionReply reply = pauses.resume(pause) ? TransactionReply.DONE : TransactionReply.REFUSED;
+        lease.confirm(new Lease.PendingResponse(
+                origin,
+                context.nanos(),
+                deadlineNanos,
+                () -> replica.reply(origin, reply),
+                detail -> replica.reply(origin, new TransactionReply.NotServed(Problem.NO_QUORUM, detail))));
+    }
+
+    void tick() {
+        pauses.poll();
+        if (dueNanos > context.nanos()) {
+            context.wakeBy(dueNanos);
+            return;
+        }
+        dueNanos = Long.MAX_VALUE;
+        forget();
+        List<Runnable> due = retries;
+        retries = new ArrayList<>();
+        due.forEach(Runnable::run);
+    }
+}

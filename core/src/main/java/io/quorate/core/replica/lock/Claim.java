@@ -1,0 +1,87 @@
+package io.quorate.core.replica.lock;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.transaction.TransactionRecord;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The keys that a request needs from the {@link Locks}.
+ *
+ * @param prefix stands for all keys that start with it
+ * @param isTransaction whether the request will hold the locks. Any other only passes them
+ */
+public record Claim(Map<Bytes, Mode> keys, Optional<Prefix> prefix, boolean isTransaction) {
+    public enum Mode {
+        SHARED,
+        EXCLUSIVE,
+        /** A key in a transaction's home partition. It only keeps intents away, because it is evaluated at the commit. */
+        RESERVED;
+
+        boolean conflictsWith(Mode other) {
+            return this != other || this == EXCLUSIVE;
+        }
+    }
+
+    public record Prefix(Bytes start, Mode mode) {
+        boolean conflictsWith(Bytes key, Mode other) {
+            return key.startsWith(start) && mode.conflictsWith(other);
+        }
+    }
+
+    public static Claim toRead(Bytes key) {
+        return new Claim(Map.of(key, Mode.SHARED), Optional.empty(), false);
+    }
+
+    public static Claim toPass(Map<Bytes, Mode> keys) {
+        return new Claim(keys, Optional.empty(), false);
+    }
+
+    public static Claim toList(Bytes prefix) {
+        return new Claim(Map.of(), Optional.of(new Prefix(prefix, Mode.SHARED)), false);
+    }
+
+    public static Claim toClear() {
+        return new Claim(Map.of(), Optional.of(new Prefix(Bytes.EMPTY, Mode.EXCLUSIVE)), false);
+    }
+
+    /** Returns what a Redis unit has used. */
+    public static Claim of(Keyspace keyspace, boolean hasListed) {
+        if (!keyspace.cleared().isEmpty()) {
+            return toClear();
+        }
+        Map<Bytes, Mode> keys = new LinkedHashMap<>();
+        keyspace.usedKeys()
+                .forEach(used -> keys.put(used.storedKey(), used.isChanged() ? Mode.EXCLUSIVE : Mode.SHARED));
+        Prefix database = new Prefix(Databases.prefix(keyspace.context().database()), Mode.SHARED);
+        return new Claim(keys, hasListed ? Optional.of(database) : Optional.empty(), false);
+    }
+
+    public static Claim of(List<Command> commands) {
+        Map<Bytes, Mode> keys = new LinkedHashMap<>();
+        for (Command command : commands) {
+            if (command instanceof Command.Get) {
+                keys.putIfAbsent(command.key(), Mode.SHARED);
+            } else {
+                keys.put(command.key(), Mode.EXCLUSIVE);
+            }
+        }
+        return toPass(keys);
+    }
+
+    public static Claim toHold(Map<Bytes, Mode> keys) {
+        return new Claim(keys, Optional.empty(), true);
+    }
+
+    public static Claim of(TransactionRecord.Intent intent) {
+        Map<Bytes, Mode> keys = new LinkedHashMap<>();
+        intent.shared().forEach(key -> keys.put(key, Mode.SHARED));
+        intent.exclusive().forEach(key -> keys.put(key, Mode.EXCLUSIVE));
+        return toHold(keys);
+    }
+}

@@ -1,0 +1,451 @@
+package io.quorate.simulation.transaction;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Problem;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.ReadRequest;
+import io.quorate.api.Record;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.RoundId;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.message.Message;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.core.scan.AtomicPage;
+import io.quorate.core.scan.MergedScan;
+import io.quorate.core.transaction.TransactionId;
+import io.quorate.core.transaction.TransactionRequest;
+import io.quorate.core.wire.ItemResultsV1;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.cluster.Coverage;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.machine.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends concurrent calls on a few keys of all partitions, as atomic writes, Redis transactions, single-key calls and
+ * listings, and checks their responses against the {@link SerialHistory}.
+ */
+public final class TransactionCalls {
+    private static final long TIMEOUT_NANOS = 4_000 * Now.NANOS_PER_MILLI;
+    private static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+    private static final int MAX_BURST = 4;
+    private static final long BURST_MICROS = 8_000;
+    private static final int MAX_ATTEMPTS = 3;
+    private static final double ROUNDS = 0.4;
+    private static final double LISTINGS = 0.1;
+    private static final double OTHER_KEYS = 0.2;
+
+    /** How often a key of a call is read as soon as the call has committed. */
+    private static final double PROBES = 0.3;
+
+    private record Pending(SimulatedWorker worker, long processEpoch, long sentNanos, Consumer<ClientReply> callback) {}
+
+    /** @param start the state of the history when the call was first sent */
+    private record Sent(TransactionCall call, int start, int attempt, boolean faultFree) {}
+
+    private final SimulatedCluster cluster;
+
+    private final Timeline time;
+    private final LongSupplier requestIds;
+    private final Supplier<Optional<SimulatedWorker>> workers;
+    private final int partitions;
+    private final Partitioning partitioning;
+    private final SerialHistory history;
+    private final RestorePoints restorePoints;
+    private final StepChecks steps;
+    private final Map<Long, Pending> inFlight = new TreeMap<>();
+    private final List<TransactionCall> rejected = new ArrayList<>();
+
+    /** @param workers returns any running worker */
+    public TransactionCalls(
+            SimulatedCluster cluster,
+            ReplicaChecks invariants,
+            LongSupplier requestIds,
+            Supplier<Optional<SimulatedWorker>> workers) {
+        this.cluster = cluster;
+
+        this.time = cluster.time;
+        this.requestIds = requestIds;
+        this.workers = workers;
+        this.partitions = cluster.topology().partitions();
+        this.partitioning = new Partitioning(partitions);
+        this.history = new SerialHistory(cluster, invariants);
+        this.restorePoints = new RestorePoints(cluster, invariants, history);
+        this.steps = new StepChecks(cluster, invariants);
+        invariants.onCommitted(
+                (entry, partition) -> history.committed(entry, partition).forEach(call -> {
+                    steps.checkLocks(call, partition);
+                    probe(call);
+                }));
+    }
+
+    public StepChecks steps() {
+        return steps;
+    }
+
+    public RestorePoints restorePoints() {
+        return restorePoints;
+    }
+
+    /** Also sends a step to the deposed leaders of its partition, as a worker with a stale map would. */
+    public void received(SimulatedWorker worker, Message message) {
+        steps.received(message);
+        if (message instanceof Message.Forward(ForwardedRequest forwarded)
+                && forwarded.request()
+                        instanceof ClientRequest.Step(int partition, RoundId round, TransactionRequest request)) {
+            if (request instanceof TransactionRequest.Prepare prepare) {
+                TransactionId id = prepare.id();
+                misdirect(
+                        worker,
+                        new ClientRequest.Step(id.home(), round, new TransactionRequest.MayRelease(id)),
+                        id.term());
+            } else if (request instanceof TransactionRequest.Commit commit
+                    && !leadsBefore(worker, partition, commit.changes().term())) {
+                misdirect(
+                        worker,
+                        new ClientRequest.Step(partition, round, commit),
+                        commit.changes().term());
+            }
+        }
+    }
+
+    private void misdirect(SimulatedWorker from, ClientRequest.Step step, long term) {
+        for (SimulatedWorker deposed : cluster.workers()) {
+            if (deposed != from && leadsBefore(deposed, step.partition(), term)) {
+                var request = new ForwardedRequest(
+                        requestIds.getAsLong(), step.partition(), TIMEOUT_NANOS / Now.NANOS_PER_MILLI, 0, step);
+                time.after(1, () -> deposed.receive(from.id, new Message.Forward(request)));
+            }
+        }
+    }
+
+    private static boolean leadsBefore(SimulatedWorker worker, int partition, long term) {
+        return worker.inspect(partition)
+                .filter(replica -> replica.leads() && replica.term() < term)
+                .isPresent();
+    }
+
+    /** Starts some calls within a few milliseconds. */
+    public void operate(boolean faultFree) {
+        for (int left = time.random().nextInt(MAX_BURST); left >= 0; left--) {
+            soon(worker -> {
+                if (time.chance(LISTINGS)) {
+                    list(worker, faultFree);
+                    return;
+                }
+                var call = TransactionCall.random("transaction-" + requestIds.getAsLong(), time.random());
+                history.sent(call);
+                send(worker, new Sent(call, history.now(), 1, faultFree));
+            });
+        }
+        if (time.chance(OTHER_KEYS)) {
+            soon(this::changeOtherKeys);
+        }
+        if (time.chance(ROUNDS)) {
+            time.within(1, BURST_MICROS, restorePoints::startRound);
+        }
+    }
+
+    private void soon(Consumer<SimulatedWorker> action) {
+        time.within(
+                1,
+                BURST_MICROS,
+                () -> workers.get()
+                        .filter(worker -> worker.core().orElseThrow().level() >= FeatureLevel.V0_3)
+                        .ifPresent(action));
+    }
+
+    private void probe(TransactionCall committed) {
+        if (time.chance(PROBES)) {
+            Bytes key =
+                    committed.puts().get(time.random().nextInt(committed.puts().size()));
+            soon(worker -> send(worker, new Sent(TransactionCall.reading(List.of(key)), history.now(), 1, false)));
+        }
+    }
+
+    private void request(SimulatedWorker worker, ClientRequest request, Consumer<ClientReply> callback) {
+        long requestId = requestIds.getAsLong();
+        inFlight.put(requestId, new Pending(worker, worker.processEpoch(), time.nanos(), callback));
+        worker.request(requestId, request, TIMEOUT_NANOS);
+    }
+
+    /** Returns false if the request is that of another client. */
+    public boolean onResponse(long requestId, ClientReply response) {
+        Optional<Pending> pending = Optional.ofNullable(inFlight.remove(requestId));
+        pending.ifPresent(found -> found.callback().accept(response));
+        return pending.isPresent();
+    }
+
+    private void send(SimulatedWorker worker, Sent sent) {
+        TransactionCall call = sent.call();
+        int form = sent.attempt() > 1 ? 0 : time.random().nextInt(3);
+        if (!call.writes() && call.keys().size() == 1 && form < 2) {
+            request(
+                    worker,
+                    new ClientRequest.Read(ReadRequest.linearizable(call.keys().getFirst())),
+                    reply -> {
+                        switch (((ClientReply.Read) reply).outcome()) {
+                            case ReadOutcome.Found found ->
+                                applied(sent, List.of(Optional.of(SerialHistory.text(found.record()))));
+                            case ReadOutcome.Missing _ -> applied(sent, List.of(Optional.empty()));
+                            case ReadOutcome.NotServed failure -> requireFaults(sent.faultFree(), failure);
+                        }
+                    });
+        } else if (form == 2) {
+            request(
+                    worker,
+                    run(call.unit(), call.writes()),
+                    reply -> executed(sent, ((ClientReply.Executed) reply).outcome()));
+        } else {
+            var write = new WriteRequest(
+                    call.commands(),
+                    form == 0 && !call.puts().isEmpty()
+                            ? Optional.of(SerialHistory.idempotencyKey(call))
+                            : Optional.empty());
+            request(
+                    worker,
+                    new ClientRequest.Write(write),
+                    reply -> written(sent, write, ((ClientReply.Written) reply).outcome()));
+        }
+    }
+
+    private ClientRequest run(Unit unit, boolean writes) {
+        List<Integer> used = LeaderCommands.storedKeys(unit, 0).stream()
+                .map(partitioning::of)
+                .distinct()
+                .toList();
+        var run = new RunRequest(
+                used.getFirst(),
+                partitions,
+                0,
+                1 << 20,
+                writes,
+                List.of(unit),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        return new ClientRequest.Run(used.size() > 1 ? run.acrossPartitions() : run);
+    }
+
+    private void written(Sent sent, WriteRequest request, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Applied applied ->
+                applied(
+                        sent,
+                        ItemResultsV1.of(request, applied).stream()
+                                .map(item -> item.found().map(SerialHistory::text))
+                                .toList());
+            case Outcome.ConditionFailed _ -> conditionFailed(sent);
+            case Outcome.NotApplied(Problem problem, String _)
+            when sent.attempt() == 1 -> {
+                requireFaults(sent.faultFree() && problem != Problem.IDEMPOTENCY_FULL, outcome);
+                rejected.add(sent.call());
+            }
+            case Outcome.NotApplied _, Outcome.Unknown _ -> {
+                // After a leader transfer, a partition without room for the idempotency key cannot resolve the outcome.
+                boolean mayLackRoom = request.name().isPresent()
+                        && cluster.profile().maxIdempotencyRecords() < WorkerSettings.STANDARD.maxIdempotencyRecords();
+                requireFaults(sent.faultFree() && !mayLackRoom, outcome);
+                if (request.name().isPresent() && sent.attempt() < MAX_ATTEMPTS) {
+                    soon(worker -> send(worker, new Sent(sent.call(), sent.start(), sent.attempt() + 1, false)));
+                }
+            }
+        }
+    }
+
+    private void executed(Sent sent, RunOutcome outcome) {
+        Reply reply = outcome instanceof RunOutcome.Done done ? done.replies().getFirst() : Reply.NULL;
+        if (reply instanceof Reply.Array(List<Reply> replies)) {
+            applied(
+                    sent,
+                    replies.stream()
+                            .map(each -> each instanceof Reply.Bulk(Bytes value)
+                                    ? Optional.of(value.toString())
+                                    : Optional.<String>empty())
+                            .toList());
+        } else if (reply instanceof Reply.NullArray) {
+            conditionFailed(sent);
+        } else {
+            requireFaults(sent.faultFree(), outcome);
+            if (!(outcome instanceof RunOutcome.Unknown)) {
+                rejected.add(sent.call());
+            }
+        }
+    }
+
+    private void applied(Sent sent, List<Optional<String>> results) {
+        TransactionCall call = sent.call();
+        List<Map<Bytes, String>> candidates = history.statesFrom(sent.start());
+        if (!call.puts().isEmpty() && !history.wasRepeated(call)) {
+            candidates = history.executionOf(call.token()).map(SerialHistory.Execution::before).stream()
+                    .toList();
+            restorePoints.acknowledged(call);
+        }
+        List<Optional<String>> read = results.subList(0, call.reads().size());
+        if (candidates.stream()
+                .noneMatch(state -> call.reads().stream()
+                        .map(key -> Optional.ofNullable(state.get(key)))
+                        .toList()
+                        .equals(read))) {
+            throw SerialHistory.violation("%s read %s, but could only have seen %s".formatted(call, read, candidates));
+        }
+    }
+
+    private void conditionFailed(Sent sent) {
+        if (history.statesFrom(sent.start()).stream()
+                .noneMatch(state -> state.containsKey(sent.call().absent().getFirst()))) {
+            throw SerialHistory.violation("the condition of " + sent.call() + " failed although it held all the time");
+        }
+        if (sent.attempt() == 1) {
+            rejected.add(sent.call());
+        }
+    }
+
+    /** Changes collections and keys with a TTL, which the checks of the log and of its pages cover. */
+    private void changeOtherKeys(SimulatedWorker worker) {
+        List<Arguments> commands = new ArrayList<>();
+        for (int left = 2; left > 0; left--) {
+            Bytes key = Bytes.utf8("ledger-" + time.random().nextInt(4));
+            commands.add(
+                    switch (time.random().nextInt(6)) {
+                        case 0 -> TransactionCall.command("DEL", key);
+                        case 1 ->
+                            TransactionCall.command(
+                                    "PEXPIRE",
+                                    key,
+                                    Bytes.utf8(Integer.toString(time.random().nextInt(1, 200))));
+                        case 2 -> TransactionCall.command("LPOP", key);
+                        default ->
+                            TransactionCall.command(
+                                    "RPUSH", key, Bytes.utf8("x".repeat(cluster.hasCollections() ? 1_500 : 1)));
+                    });
+        }
+        request(worker, run(new Unit(commands, true, Map.of()), true), _ -> {});
+    }
+
+    private void list(SimulatedWorker worker, boolean faultFree) {
+        int start = history.now();
+        long processEpoch = worker.processEpoch();
+        var host = new AtomicPage.Host() {
+            @Override
+            public void send(ClientRequest request, Consumer<ClientReply> callback) {
+                time.after(1, () -> {
+                    if (!isAbandoned()) {
+                        request(worker, request, callback);
+                    }
+                });
+            }
+
+            @Override
+            public long nanos() {
+                return time.nanos();
+            }
+
+            @Override
+            public void later(Runnable step) {
+                time.within(BURST_MICROS, 2 * BURST_MICROS, step);
+            }
+
+            @Override
+            public boolean isAbandoned() {
+                return worker.processEpoch() != processEpoch;
+            }
+        };
+        Supplier<MergedScan> scans =
+                () -> new MergedScan(partitions, TransactionCall.PREFIX, Bytes.EMPTY, 100, ScanDetail.VALUES);
+        new AtomicPage(
+                        host,
+                        partitions,
+                        TransactionCall.PREFIX,
+                        scans,
+                        scan -> scan.failure()
+                                .ifPresentOrElse(
+                                        failure -> requireFaults(faultFree, failure),
+                                        () -> listed(scan.records(), start)))
+                .start(true, TIMEOUT_NANOS);
+    }
+
+    /** Single-key writes are not paused, so a page is no snapshot. It must not show a key from before a call that it shows. */
+    private void listed(List<KeyedRecord> records, int start) {
+        cluster.coverage().record(Coverage.RareEvent.PAGE_LISTED);
+        Map<Bytes, String> page = new TreeMap<>();
+        records.forEach(each -> page.put(each.key(), SerialHistory.text(each.record())));
+        for (Bytes key : TransactionCall.KEYS) {
+            int earliest = start;
+            for (String token : page.values()) {
+                Optional<TransactionCall> shown = history.executionOf(token)
+                        .map(SerialHistory.Execution::call)
+                        .filter(call -> !history.wasRepeated(call));
+                if (shown.filter(call ->
+                                call.puts().contains(key) || call.deletes().contains(key))
+                        .isPresent()) {
+                    earliest = Math.max(
+                            earliest, history.executionOf(token).orElseThrow().after());
+                }
+            }
+            if (history.statesFrom(earliest).stream()
+                    .noneMatch(state -> Objects.equals(state.get(key), page.get(key)))) {
+                throw new Violation(
+                        Invariant.NO_HALF_TRANSACTION, "%s is outdated in the page %s".formatted(key, page));
+            }
+        }
+    }
+
+    private static void requireFaults(boolean faultFree, Object response) {
+        if (faultFree) {
+            throw new Violation(
+                    Invariant.CALM_SUCCEEDS, "without faults, a call of a transaction client returned " + response);
+        }
+    }
+
+    /** Checks at the end of a run that no request hangs, no key is locked, and exactly the committed calls took effect. */
+    public void check() {
+        for (Map.Entry<Long, Pending> each : inFlight.entrySet()) {
+            Pending pending = each.getValue();
+            if (pending.worker().processEpoch() == pending.processEpoch()
+                    && time.nanos() - pending.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS) {
+                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response to request " + each.getKey());
+            }
+        }
+        for (int partition = 0; partition < partitions; partition++) {
+            Optional<Record> open = steps.slots(partition).findFirst();
+            if (open.isPresent()) {
+                throw new Violation(
+                        Invariant.TRANSACTIONS_END,
+                        "partition %d keeps %s".formatted(partition, StepChecks.content(open.get())));
+            }
+        }
+        history.checkApplied();
+        rejected.stream()
+                .filter(call -> history.executionOf(call.token()).isPresent())
+                .findFirst()
+                .ifPresent(call -> {
+                    throw new Violation(Invariant.REFUSED_IS_NOT_APPLIED, "rejected, but committed: " + call);
+                });
+    }
+}
