@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
         name = "redis",
         mixinStandardHelpOptions = true,
         description = {
-            "Compares pipelines, scripts, collections and BullMQ with Valkey or Redis, SET and GET with earlier builds,"
-                    + " and large collections with small ones. Measures the latency of pub/sub and BLPOP.",
+            "Compares pipelines, scripts, collections and BullMQ with Valkey or Redis, SET, GET, MSET and MGET with earlier builds,"
+                    + " large collections with small ones, and transactions with etcd. Measures the latency of pub/sub, BLPOP and locks.",
             "This takes about 15 minutes and needs an otherwise idle machine. BullMQ needs Node.js and npm."
         })
 public final class RedisCommand extends ClusterCommand {
@@ -76,8 +76,7 @@ public final class RedisCommand extends ClusterCommand {
     @Option(
             names = "--baseline",
             paramLabel = "DIR",
-            description = "An earlier build to compare SET and GET with: a directory that contains bin/quorate. May be"
-                    + " repeated.")
+            description = "An earlier build to compare with: a directory that contains bin/quorate. May be repeated.")
     private List<Path> baselines = new ArrayList<>();
 
     @Override

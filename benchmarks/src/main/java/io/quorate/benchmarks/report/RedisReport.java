@@ -58,7 +58,9 @@ public record RedisReport(RunDescription description, List<Sample> samples) {
         Summary ratio =
                 summary(rounds, one -> ours(one).perSecond() / one.result().perSecond());
         // The rate of messages is set by the pause between them, so only their latency is a result.
-        boolean paced = first.workload() == RedisWorkload.PUBLISH || first.workload() == RedisWorkload.BLPOP;
+        boolean paced = first.workload() == RedisWorkload.PUBLISH
+                || first.workload() == RedisWorkload.BLPOP
+                || first.workload() == RedisWorkload.LOCK;
         return String.format(
                 Locale.ROOT,
                 "| `%s` | %s | %s | %s | %s | %s | %s | %,d |%n",

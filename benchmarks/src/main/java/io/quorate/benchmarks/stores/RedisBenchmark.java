@@ -5,11 +5,13 @@ import io.quorate.benchmarks.load.DeliveryLatency;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.load.LockHandover;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.RedisReport;
 import io.quorate.benchmarks.stores.RedisWorkload.Reference;
 import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.EtcdCodec;
 import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.RedisWrite;
 import io.quorate.benchmarks.wire.Wait;
@@ -36,6 +38,9 @@ public final class RedisBenchmark {
     private static final Load READS = Load.parse("get:64");
     private static final Load PIPELINE = Load.parse("put:1x1000");
     private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
+    private static final String SINGLE_WRITES = "Quorate, `SET` of one key";
+    private static final String ETCD = "etcd";
+    private static final int HOT_ACCOUNTS = 10;
     private static final int SMALL_ELEMENTS = 1_000;
 
     /** An upper bound on the rate of {@code LPOP}, which decides how long its list is. */
@@ -110,6 +115,12 @@ public final class RedisBenchmark {
         return switch (reference) {
             case BASELINES -> startBaselines(jvmOptions(ours));
             case NONE -> List.of();
+            case WRITES_AND_ETCD -> {
+                Store etcd = EtcdStore.start(workspace);
+                versions.add(etcd.version());
+                yield List.of(
+                        new Target(SINGLE_WRITES, ours, Wait.NOTHING, 0), new Target(ETCD, etcd, Wait.NOTHING, 0));
+            }
             case STANDALONE -> List.of(startRedis("Redis or Valkey, standalone", 0, Wait.NOTHING));
             case ASYNCHRONOUS ->
                 List.of(startRedis("Redis or Valkey, asynchronous", RedisStore.REPLICAS, Wait.NOTHING));
@@ -182,6 +193,12 @@ public final class RedisBenchmark {
         LoadResult result = switch (workload) {
             case SET -> runAndVerify(target, filled, WRITES, timing, usage);
             case GET -> filled.run(READS, timing, usage);
+            case MGET, MSET ->
+                generator(target, RedisWrite.valueOf(workload.name()), 0).run(WRITES, timing, usage);
+            case TRANSFER -> transfers(target).run(WRITES, timing, usage);
+            case HOT_TRANSFER ->
+                generator(target, RedisWrite.TRANSFER, 0, "", HOT_ACCOUNTS).run(WRITES, timing, usage);
+            case LOCK -> LockHandover.measure(((QuorateStore) target.store()).controller(), timing, usage);
             case PUBLISH -> delivery(target, DeliveryLatency.Kind.PUBLISH).run(timing, usage);
             case BLPOP -> delivery(target, DeliveryLatency.Kind.RPUSH).run(timing, usage);
             case BULLMQ -> BullMq.measure(workspace, target.store(), timing, usage);
@@ -206,6 +223,19 @@ public final class RedisBenchmark {
         usage.awaitIdle();
         return new RedisReport.Sample(
                 workload, target.title(), round, result, usage.micros() / (double) Math.max(1, result.operations()));
+    }
+
+    private LoadGenerator transfers(Target target) {
+        return switch (target.title()) {
+            case SINGLE_WRITES -> target.store().generator(Subject.QUORATE);
+            case ETCD ->
+                target.store()
+                        .generator(Subject.ETCD)
+                        .withOwnKeys(
+                                slots -> EtcdCodec.ofTransfers(workspace.content(), slots, workspace.keys()),
+                                workspace.keys());
+            default -> generator(target, RedisWrite.TRANSFER, 0);
+        };
     }
 
     private static DeliveryLatency delivery(Target target, DeliveryLatency.Kind kind) {
@@ -246,7 +276,7 @@ public final class RedisBenchmark {
                 .generator(Subject.QUORATE)
                 .withOwnKeys(
                         slots -> new RedisCodec(
-                                workspace.content(), target.acknowledgement(), write, database, collection),
+                                workspace.content(), target.acknowledgement(), write, database, collection, keys),
                         keys);
     }
 

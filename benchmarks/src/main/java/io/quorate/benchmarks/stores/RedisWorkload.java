@@ -1,12 +1,23 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.load.DeliveryLatency;
+import io.quorate.benchmarks.load.LockHandover;
 import java.util.Locale;
 
 /** The workloads of {@code bench redis}, in the order in which they run. */
 public enum RedisWorkload {
     SET(Reference.BASELINES, "`SET` of random keys in database 0; 64 connections"),
     GET(Reference.BASELINES, "`GET` of random keys in database 0; 64 connections"),
+    MGET(Reference.BASELINES, "`MGET` of 10 random keys in database 0; 64 connections"),
+    MSET(Reference.BASELINES, "`MSET` of 10 random keys in database 0; 64 connections"),
+    TRANSFER(
+            Reference.WRITES_AND_ETCD,
+            "`MULTI`, `DECR`, `INCR`, `EXEC` on two random keys of different partitions; 64 connections; etcd gets one transaction with two puts, without the read that a transfer needs there"),
+    HOT_TRANSFER(Reference.NONE, "the same on 10 keys"),
+    LOCK(
+            Reference.NONE,
+            "from the release of a lock by one Java client to its acquisition by another that has waited for %d ms"
+                    .formatted(LockHandover.PAUSE.toMillis())),
     PUBLISH(
             Reference.NONE,
             "from `PUBLISH` at one worker to delivery at another; %d channels in turn, one message at a time, %d ms apart"
@@ -47,6 +58,8 @@ public enum RedisWorkload {
         /** Earlier builds of Quorate. */
         BASELINES,
         NONE,
+        /** Single writes to the same cluster, and etcd. */
+        WRITES_AND_ETCD,
         /** Redis or Valkey without replicas. */
         STANDALONE,
         /** Redis or Valkey with replicas that it does not wait for. */

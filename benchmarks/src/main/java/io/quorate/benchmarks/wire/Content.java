@@ -99,6 +99,13 @@ public final class Content {
         return HexFormat.of().toHexDigits(number);
     }
 
+    /** Returns a key as text. */
+    static String key(int key) {
+        ByteBuffer out = ByteBuffer.allocate(KEY_BYTES);
+        key(out, key);
+        return new String(out.array(), StandardCharsets.US_ASCII);
+    }
+
     /** Maps consecutive numbers to distinct, scattered ones. */
     static long scatter(long number) {
         return number * SPREAD;

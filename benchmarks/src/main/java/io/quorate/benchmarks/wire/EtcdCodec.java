@@ -2,6 +2,7 @@ package io.quorate.benchmarks.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The etcd protocol, gRPC over plaintext HTTP/2: {@code KV/Put} and linearizable {@code KV/Range}. Each request has its
@@ -30,6 +31,7 @@ public final class EtcdCodec implements Codec {
     private static final short INITIAL_WINDOW_SIZE = 4;
 
     private final Content content;
+    private final @Nullable KeyPicker transfers;
     private final HeaderFields headers = new HeaderFields();
     private final int[] receivedBytes;
     private final boolean[] reads;
@@ -40,6 +42,16 @@ public final class EtcdCodec implements Codec {
 
     /** @param slots a power of two; the numbers of requests in flight are distinct modulo this value */
     public EtcdCodec(Content content, int slots) {
+        this(content, slots, null);
+    }
+
+    /** Returns a codec whose writes are {@code KV/Txn} requests that each set two of that many accounts. */
+    public static EtcdCodec ofTransfers(Content content, int slots, int accounts) {
+        return new EtcdCodec(content, slots, new KeyPicker(accounts));
+    }
+
+    private EtcdCodec(Content content, int slots, @Nullable KeyPicker transfers) {
+        this.transfers = transfers;
         if (content.valueBytes() > MAX_VALUE_BYTES) {
             throw new IllegalStateException("Values for etcd are limited to " + MAX_VALUE_BYTES + " bytes.");
         }
@@ -76,11 +88,26 @@ public final class EtcdCodec implements Codec {
     @Override
     public void put(ByteBuffer out, int key, long stamp) {
         int begin = begin(out, false);
+        if (transfers != null) {
+            putInTransaction(out, KeyPicker.account(key));
+            putInTransaction(out, transfers.payee(key, stamp));
+            end(out, begin);
+            return;
+        }
         keyField(out, 1, key);
         out.put((byte) (2 << 3 | 2));
         varint(out, content.valueBytes());
         content.value(out, stamp);
         end(out, begin);
+    }
+
+    /** Writes an element of {@code TxnRequest.success}: a {@code RequestOp} with a {@code PutRequest} of a one-byte value. */
+    private static void putInTransaction(ByteBuffer out, String key) {
+        int putBytes = key.length() + 5;
+        out.put((byte) (2 << 3 | 2)).put((byte) (putBytes + 2));
+        out.put((byte) (2 << 3 | 2)).put((byte) putBytes);
+        out.put((byte) (1 << 3 | 2)).put((byte) key.length()).put(key.getBytes(StandardCharsets.US_ASCII));
+        out.put((byte) (2 << 3 | 2)).put((byte) 1).put((byte) '1');
     }
 
     @Override
@@ -125,6 +152,8 @@ public final class EtcdCodec implements Codec {
         frame(out, 0, HEADERS, END_HEADERS, stream());
         if (isRead) {
             headers.range(out);
+        } else if (transfers != null) {
+            headers.transaction(out);
         } else {
             headers.put(out);
         }

@@ -22,6 +22,7 @@ final class HeaderFields {
     private static final int NO_NAME = 0;
 
     private final Field put = new Field(PATH, "", "/etcdserverpb.KV/Put");
+    private final Field transaction = new Field(PATH, "", "/etcdserverpb.KV/Txn");
     private final Field range = new Field(PATH, "", "/etcdserverpb.KV/Range");
     private final Field authority = new Field(AUTHORITY, "", "quorate");
     private final Field contentType = new Field(CONTENT_TYPE, "", "application/grpc");
@@ -30,6 +31,10 @@ final class HeaderFields {
 
     void put(ByteBuffer out) {
         write(out, put);
+    }
+
+    void transaction(ByteBuffer out) {
+        write(out, transaction);
     }
 
     void range(ByteBuffer out) {

@@ -2,6 +2,8 @@ package io.quorate.benchmarks.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** RESP2: {@code GET}, and a {@link RedisWrite} optionally followed by a wait for replicas. */
 public final class RedisCodec implements Codec {
@@ -23,6 +25,7 @@ public final class RedisCodec implements Codec {
     private final RedisWrite write;
     private final int database;
     private final String collection;
+    private final KeyPicker picker;
     private final String replyTypes;
     private final byte[] waitCommand;
     private final byte[] valueLength;
@@ -40,11 +43,15 @@ public final class RedisCodec implements Codec {
     }
 
     public RedisCodec(Content content, Wait wait, RedisWrite write, int database) {
-        this(content, wait, write, database, "");
+        this(content, wait, write, database, "", 1);
     }
 
-    /** @param collection the key of the commands on collections, whose members take the place of keys */
-    public RedisCodec(Content content, Wait wait, RedisWrite write, int database, String collection) {
+    /**
+     * @param collection the key of the commands on collections, whose members take the place of keys
+     * @param keys the number of keys, for the commands that use several
+     */
+    public RedisCodec(Content content, Wait wait, RedisWrite write, int database, String collection, int keys) {
+        this.picker = new KeyPicker(keys);
         this.collection = collection;
         this.write = write;
         this.database = database;
@@ -86,12 +93,16 @@ public final class RedisCodec implements Codec {
 
     @Override
     public int requestBytes() {
-        return content.valueBytes() + OVERHEAD_BYTES;
+        return keysPerCommand() * (content.valueBytes() + OVERHEAD_BYTES);
+    }
+
+    private int keysPerCommand() {
+        return write == RedisWrite.MSET || write == RedisWrite.MGET ? RedisWrite.KEYS_PER_COMMAND : 1;
     }
 
     @Override
     public int responseBytes(int keys) {
-        return keys * (content.valueBytes() + OVERHEAD_BYTES);
+        return keys * requestBytes();
     }
 
     @Override
@@ -113,6 +124,21 @@ public final class RedisCodec implements Codec {
             case LIMITER -> {
                 Content.key(out.put(LIMITER_START), key);
                 out.put(LIMITER_END);
+            }
+            case TRANSFER ->
+                out.put(command("MULTI"))
+                        .put(command("DECR", KeyPicker.account(key)))
+                        .put(command("INCR", picker.payee(key, stamp)))
+                        .put(command("EXEC"));
+            case MSET, MGET -> {
+                List<String> arguments = new ArrayList<>(List.of(write.name()));
+                for (int n = 0; n < RedisWrite.KEYS_PER_COMMAND; n++) {
+                    arguments.add(Content.key(picker.any(stamp, n)));
+                    if (write == RedisWrite.MSET) {
+                        arguments.add(content.value(stamp));
+                    }
+                }
+                out.put(command(arguments.toArray(String[]::new)));
             }
             case HSET -> out.put(command("HSET", collection, Content.member(key), content.value(stamp)));
             case LPUSH -> out.put(command("LPUSH", collection, content.value(stamp)));
@@ -207,6 +233,7 @@ public final class RedisCodec implements Codec {
             throw new IllegalStateException("Redis returned an error: " + error);
         }
         counter = 0;
+        lines = 0;
         responses.failed(completed++, error);
     }
 

@@ -12,6 +12,11 @@ public enum RedisWrite {
     INCR(":"),
     /** {@code EVALSHA} of {@link #LIMITER_SCRIPT}. */
     LIMITER("*::"),
+    /** A transaction that moves one unit between two keys of different partitions. */
+    TRANSFER("+++*::"),
+    MSET("+"),
+    /** A read, which takes the place of the write. */
+    MGET("*" + "$".repeat(RedisWrite.KEYS_PER_COMMAND)),
     HSET(":"),
     LPUSH(":"),
     LPOP("$"),
@@ -21,6 +26,9 @@ public enum RedisWrite {
     ZINCRBY("$"),
     /** A read, which takes the place of the write. */
     ZRANK(":");
+
+    /** The keys of {@link #MSET} and {@link #MGET}. */
+    static final int KEYS_PER_COMMAND = 10;
 
     /** A fixed-window rate limiter. It returns the number of requests in the window and the time that remains. */
     static final String LIMITER_SCRIPT = """

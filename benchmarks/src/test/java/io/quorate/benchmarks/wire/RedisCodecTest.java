@@ -86,7 +86,7 @@ class RedisCodecTest {
 
     @Test
     void aPopFromAnEmptyListEndsTheRun() {
-        RedisCodec codec = new RedisCodec(CONTENT, Wait.DISKS, RedisWrite.LPOP, 0, "list");
+        RedisCodec codec = new RedisCodec(CONTENT, Wait.DISKS, RedisWrite.LPOP, 0, "list", 1);
 
         assertThatThrownBy(() -> read(codec, "$3\r\nabc\r\n*2\r\n:1\r\n:1\r\n$-1\r\n", 1))
                 .hasMessage("Unexpected reply to LPOP: $-1");
