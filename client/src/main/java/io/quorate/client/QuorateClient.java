@@ -255,8 +255,8 @@ public final class QuorateClient implements AutoCloseable {
      * Applies several commands of one partition in order, all or nothing. Each command sees the effects of the
      * preceding ones. Keys share a partition if they have the same hash tag, such as {@code {user7}/name} and {@code
      * {user7}/mail}; keys of different partitions fail with {@code bad-request}, and need {@link #commit(List)}. A client with
-     * {@link QuorateClientBuilder#onlyTheseWorkers} cannot detect them: it applies the batch, and reports the revision of the first key.
-     * The batch has a random idempotency key, so it is applied at most once.
+     * {@link QuorateClientBuilder#onlyTheseWorkers} cannot detect them: it applies the batch, and reports the revision
+     * of the first key. The batch has a random idempotency key, so it is applied at most once.
      *
      * @param commands 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} commands, which change at most 2 MiB in
      *     total

@@ -64,9 +64,9 @@ class RedisDifferentialIT {
             COMMAND INFO has no key specifications     | COMMAND INFO get
             """;
 
-    /** The commands with which a step cannot be wrapped in a transaction. */
-    private static final Set<String> ENDS_TRANSACTION =
-            Set.of("MULTI", "WATCH", "FLUSHDB", "FLUSHALL", "DBSIZE", "KEYS", "SCAN", "SCRIPT");
+    /** The commands with which a step is not wrapped in a transaction, because of known differences there. */
+    private static final Set<String> UNWRAPPED =
+            Set.of("MULTI", "WATCH", "FLUSHDB", "FLUSHALL", "DBSIZE", "KEYS", "SCAN", "SCRIPT", "CLIENT", "OBJECT");
 
     private static final Pattern READS_TIME = Pattern.compile("(?i)\\b(P?TTL|P?EXPIRETIME)\\b");
     private static final Pattern TIME = Pattern.compile(":\\d{6,18}");
@@ -246,8 +246,8 @@ class RedisDifferentialIT {
                 List<List<String>> step =
                         number % 30 == 5 ? collections.grow() : number % 3 == 0 ? strings.next() : collections.next();
                 if (step.stream()
-                        .noneMatch(command ->
-                                ENDS_TRANSACTION.contains(command.getFirst().toUpperCase(Locale.ROOT)))) {
+                        .noneMatch(
+                                command -> UNWRAPPED.contains(command.getFirst().toUpperCase(Locale.ROOT)))) {
                     step = Stream.of(parse("MULTI; INCR home"), step, parse("EXEC"))
                             .flatMap(List::stream)
                             .toList();

@@ -12,12 +12,10 @@ import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.transaction.KeyUse.Access;
 import io.quorate.core.transaction.KeyUse.Need;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,13 +28,13 @@ public final class TransactionPlan {
     public static final int MAX_BYTES = 2 << 20;
 
     /** The Redis commands that never look at a string's value. */
-    private static final Set<String> BLIND = Set.of("MSET", "MSETNX", "DEL", "UNLINK", "EXISTS", "TOUCH", "WATCH");
+    private static final List<String> BLIND = List.of("MSET", "MSETNX", "DEL", "UNLINK", "EXISTS", "TOUCH", "WATCH");
 
     private final Partitioning partitioning;
     private final SortedMap<Integer, Map<Bytes, KeyUse>> uses = new TreeMap<>();
 
     /** A cache, because hashing is expensive. */
-    private final Map<Bytes, Integer> partitionOfKey = new HashMap<>();
+    private final Map<Bytes, Integer> partitionOfKey = new LinkedHashMap<>();
 
     private final long requestBytes;
     private long keyBytes;

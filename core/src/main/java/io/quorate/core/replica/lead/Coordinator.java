@@ -15,7 +15,6 @@ import io.quorate.core.transaction.TransactionRecord.Decision;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class Coordinator {
     private final Lease lease;
     private final TransactionLog log;
     private final Map<TransactionId, TransactionPlan> active = new LinkedHashMap<>();
-    private final Map<TransactionId, Decided> decisions = new HashMap<>();
+    private final Map<TransactionId, Decided> decisions = new LinkedHashMap<>();
     private final Pauses pauses;
     private final List<Decided> finished = new ArrayList<>();
     private List<Runnable> retries = new ArrayList<>();

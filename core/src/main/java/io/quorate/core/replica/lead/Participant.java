@@ -30,8 +30,8 @@ import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +87,7 @@ final class Participant {
     private final Map<TransactionId, Prepared> intents = new LinkedHashMap<>();
 
     /** The transactions that wait for locks. A repeated request must not queue again. */
-    private final Set<TransactionId> queued = new HashSet<>();
+    private final Set<TransactionId> queued = new LinkedHashSet<>();
 
     Participant(
             Replica replica,

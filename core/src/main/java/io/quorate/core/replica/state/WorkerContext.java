@@ -18,7 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -69,7 +69,7 @@ public final class WorkerContext {
     public final TransactionCounts transactions = new TransactionCounts();
 
     /** The horizon of each partition in the last read of a transaction on this worker. */
-    public final Map<Integer, Revision> horizons = new HashMap<>();
+    public final Map<Integer, Revision> horizons = new LinkedHashMap<>();
 
     public RedisEnvironment redis = RedisEnvironment.NONE;
 

@@ -46,11 +46,6 @@ public final class WorkerMeters {
                 "quorate.remembered",
                 "Number of idempotency keys and client sessions in this worker's replicas.",
                 WorkerStats::idempotencyRecords);
-        meters.gauge("quorate.log.bytes", "Size of the shared write-ahead log on disk.", WorkerStats::logBytes);
-        meters.gauge(
-                "quorate.log.pending.bytes",
-                "Size of the log records that are not yet durable.",
-                current -> current.log().pendingBytes());
         meters.gauge(
                 "quorate.disk.free.bytes", "Free space on the data directory's file system.", WorkerStats::freeBytes);
         meters.gauge(
@@ -63,19 +58,28 @@ public final class WorkerMeters {
                 "Sum of the steps of the wall clock since the worker started; positive is forward.",
                 current -> current.clockSteppedMillis() / 1e3);
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
+        meters.bindLog();
         meters.bindRedis();
         meters.bindPubSub();
         meters.bindTransactions();
         meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
-        meters.counter(
+    }
+
+    private void bindLog() {
+        gauge("quorate.log.bytes", "Size of the shared write-ahead log on disk.", WorkerStats::logBytes);
+        gauge(
+                "quorate.log.pending.bytes",
+                "Size of the log records that are not yet durable.",
+                current -> current.log().pendingBytes());
+        counter(
                 "quorate.log.records",
                 "Log records made durable.",
                 current -> current.log().recordsWritten());
-        meters.counter(
+        counter(
                 "quorate.log.syncs",
                 "Log blocks written and synced.",
                 current -> current.log().syncs());
-        meters.counter(
+        counter(
                 "quorate.log.sync.seconds",
                 "Time spent writing and syncing log blocks.",
                 current -> current.log().syncNanosTotal() / 1e9);
