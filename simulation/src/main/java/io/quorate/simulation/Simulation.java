@@ -93,7 +93,7 @@ final class Simulation implements Observer {
 
     @Override
     public void onEffect(SimulatedWorker worker, Effect effect) {
-        promises.check(effect);
+        promises.check(worker.member(), effect);
         clients.transactions().steps().check(worker, effect);
         if (effect instanceof Effect.ReportCommitPosition report) {
             clients.transactions().restorePoints().add(report);

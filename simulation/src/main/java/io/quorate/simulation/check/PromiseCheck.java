@@ -1,6 +1,7 @@
 package io.quorate.simulation.check;
 
 import io.quorate.core.cluster.Member;
+import io.quorate.core.log.LogRecord;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -27,11 +28,15 @@ public final class PromiseCheck {
         this.cluster = cluster;
     }
 
-    public void check(Effect effect) {
+    public void check(Member self, Effect effect) {
         if (effect instanceof Effect.SendReply(String leader, Replication.LeaseGranted granted)) {
             grants.put(
                     new Grantor(granted.from(), granted.partition()),
                     new Grant(leader, granted.term(), cluster.time.nanos()));
+        } else if (effect instanceof Effect.Persist persist
+                && persist.record() instanceof LogRecord.ReplicaDropped dropped) {
+            // It was not a member, so its grant did not count.
+            grants.remove(new Grantor(self, dropped.partition()));
         } else if (effect instanceof Effect.ReplyToController(String _, DirectiveReply.Fenced fenced)) {
             Grant grant = grants.get(new Grantor(fenced.from(), fenced.partition()));
             if (grant != null && grant.term() < fenced.term() && isInUse(grant, fenced.partition())) {

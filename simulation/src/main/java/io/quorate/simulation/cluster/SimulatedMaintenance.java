@@ -13,6 +13,7 @@ final class SimulatedMaintenance {
     private final SimulatedCluster cluster;
     private boolean diskIsFull;
     private boolean diskWasFull;
+    private boolean isLogFull;
 
     SimulatedMaintenance(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
@@ -26,6 +27,10 @@ final class SimulatedMaintenance {
 
     boolean diskIsFull() {
         return diskIsFull;
+    }
+
+    boolean isLogFull() {
+        return isLogFull;
     }
 
     void fullDisk(boolean full) {
@@ -47,6 +52,7 @@ final class SimulatedMaintenance {
     private void reportDiskState() {
         boolean low = diskIsFull || (diskWasFull && cluster.hasBug(InjectedBug.FULL_FOR_GOOD));
         boolean logIsFull = worker.disk().logRecords() > MAX_RECORDS;
+        isLogFull = logIsFull;
         worker.submit(core -> core.disk(low, logIsFull));
     }
 }

@@ -105,7 +105,7 @@ public final class SimulatedWorker {
         return processEpoch;
     }
 
-    /** Whether the unsynced log has exceeded its limit, which is so small here that a burst of writes can do that. */
+    /** Whether the log has exceeded one of its limits, which are so small here that a burst of writes can do that. */
     public boolean hadBacklogSince(long nanos) {
         return backlogNanos >= nanos;
     }
@@ -403,7 +403,7 @@ public final class SimulatedWorker {
             return;
         }
         iterations++;
-        boolean hadBacklog = running.diskIsBehind();
+        boolean hadBacklog = running.diskIsBehind() || maintenance.isLogFull();
         inputs.forEach(input -> input.accept(running));
         List<Effect> effects = running.endIteration(now());
         backlogNanos = hadBacklog || running.diskIsBehind() ? cluster.time.nanos() : backlogNanos;
