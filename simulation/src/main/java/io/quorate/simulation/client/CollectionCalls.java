@@ -195,8 +195,10 @@ final class CollectionCalls {
         request.calls().stream().skip(from).forEach(call -> rejected.put(call, request.log()));
     }
 
-    private static void requireFaults(Request request, Object response) {
-        if (request.faultFree()) {
+    private void requireFaults(Request request, Object response) {
+        if (request.faultFree()
+                && !(response instanceof ClientReply.Written(Outcome outcome)
+                        && cluster.isBackpressure(outcome, request.sentNanos()))) {
             throw request.log()
                     .violation(
                             Invariant.CALM_SUCCEEDS,

@@ -69,9 +69,8 @@ public final class ResponseChecks {
         if (call.attempt() == 1) {
             rejected.add(call);
         }
-        boolean isBackpressure = rejection.problem() == Problem.OVERLOADED
-                && cluster.workers().stream().anyMatch(worker -> worker.hadBacklogSince(call.sentNanos()));
-        if (!isBackpressure
+
+        if (!cluster.isBackpressure(rejection, call.sentNanos())
                 && rejection.problem() != Problem.IDEMPOTENCY_FULL
                 && rejection.problem() != Problem.SESSION_ENDED) {
             requireFaults(call, rejection.toString());

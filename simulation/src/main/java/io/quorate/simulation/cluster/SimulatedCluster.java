@@ -1,5 +1,7 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ControllerRules;
@@ -106,6 +108,13 @@ public final class SimulatedCluster {
 
     public Topology topology() {
         return topology;
+    }
+
+    /** Whether the outcome is a rejection that the small limits on the log explain. */
+    public boolean isBackpressure(Outcome outcome, long sentNanos) {
+        return outcome instanceof Outcome.NotApplied rejection
+                && rejection.problem() == Problem.OVERLOADED
+                && workers().stream().anyMatch(worker -> worker.hadBacklogSince(sentNanos));
     }
 
     public RunProfile profile() {

@@ -106,7 +106,7 @@ public final class SimulatedWorker {
     }
 
     /** Whether the log has exceeded one of its limits, which are so small here that a burst of writes can do that. */
-    public boolean hadBacklogSince(long nanos) {
+    boolean hadBacklogSince(long nanos) {
         return backlogNanos >= nanos;
     }
 

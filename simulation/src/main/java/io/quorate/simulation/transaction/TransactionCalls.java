@@ -263,7 +263,8 @@ public final class TransactionCalls {
             case Outcome.ConditionFailed _ -> conditionFailed(sent);
             case Outcome.NotApplied(Problem problem, String _)
             when sent.attempt() == 1 -> {
-                requireFaults(sent.faultFree() && problem != Problem.IDEMPOTENCY_FULL, outcome);
+                boolean isBackpressure = cluster.isBackpressure(outcome, time.nanos() - TIMEOUT_NANOS);
+                requireFaults(sent.faultFree() && !isBackpressure && problem != Problem.IDEMPOTENCY_FULL, outcome);
                 rejected.add(sent.call());
             }
             case Outcome.NotApplied _, Outcome.Unknown _ -> {
