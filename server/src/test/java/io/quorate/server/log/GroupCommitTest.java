@@ -3,6 +3,7 @@ package io.quorate.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.log.block.BlockBuffer;
 import io.quorate.server.log.disk.DirectWrites;
 import io.quorate.server.log.disk.LogFiles;
 import io.quorate.server.log.disk.MemoryLogFiles;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
@@ -60,22 +62,23 @@ class GroupCommitTest {
     }
 
     @Test
-    void recordsAppendedBeforeOneWriteCallShareABlock() throws Exception {
-        GatedFiles files = new GatedFiles();
-        RecoveredLog recovered = new LogOpener(
-                        files, LogHarness.SMALL, new LogHarness(files), () -> LogHarness.IDENTITY)
-                .open((sequence, record) -> {}, SharedLog::start);
-        SharedLog log = ((RecoveredLog.Clean) recovered).log();
+    void anIdleWriterIsWokenOnceForAllAppendedRecords() {
+        AtomicInteger wakeups = new AtomicInteger();
+        PendingRecords pending = new PendingRecords(LogHarness.SMALL, 1, wakeups::incrementAndGet);
+        assertThat(pending.poll()).isNull();
         for (int i = 1; i <= 20; i++) {
-            log.append(LogHarness.record(i, 10).asBuffer());
+            pending.append(LogHarness.record(i, 10).asBuffer());
         }
-        log.write();
-        log.close();
+        assertThat(wakeups).hasValue(0);
 
-        assertThat(log.stats().recordsWritten()).isEqualTo(20);
-        assertThat(log.stats().syncs())
-                .as("the data block and the closing block")
-                .isEqualTo(2);
+        pending.wakeWriterIfIdle();
+        pending.wakeWriterIfIdle();
+
+        assertThat(wakeups).hasValue(1);
+        assertThat(pending.poll())
+                .isNotNull()
+                .extracting(BlockBuffer::recordCount)
+                .isEqualTo(20);
     }
 
     @Test
