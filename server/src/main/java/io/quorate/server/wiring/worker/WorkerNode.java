@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.netty.channel.EventLoop;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
@@ -30,10 +31,13 @@ import io.quorate.server.wiring.SecureLinks;
 import io.quorate.server.wiring.StartupException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -84,7 +88,7 @@ public final class WorkerNode {
         this.vertx = vertx;
         this.options = options;
         this.onFailure = onFailure;
-        this.context = ((VertxInternal) vertx).createEventLoopContext();
+        this.context = context((VertxInternal) vertx, options.id().orElse(""));
         LogRelay relay = new LogRelay();
         this.disk = WorkerDisk.open(options, relay);
         WorkerCore core = new WorkerCore(
@@ -113,6 +117,16 @@ public final class WorkerNode {
         if (secure.isRequired()) {
             authenticator.denyUntilRulesArrive();
         }
+    }
+
+    /** Gives workers with consecutive IDs consecutive event loops. Round-robin is uneven, because other threads take turns too. */
+    static Context context(VertxInternal vertx, String id) {
+        List<EventLoop> loops = new ArrayList<>();
+        vertx.eventLoopGroup().forEach(loop -> loops.add((EventLoop) loop));
+        return vertx.contextBuilder()
+                .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                .withEventLoop(loops.get(Math.floorMod(id.hashCode(), loops.size())))
+                .build();
     }
 
     private SecureLinks secureLinks() throws StartupException {
