@@ -72,7 +72,7 @@ public final class IdempotencyIds {
     }
 
     public static int transactionSlot(Bytes id) {
-        return id.asBuffer().slice().getInt(1);
+        return id.at(1) << 24 | (id.at(2) & 0xFF) << 16 | (id.at(3) & 0xFF) << 8 | (id.at(4) & 0xFF);
     }
 
     public static boolean isSlotId(Bytes id) {

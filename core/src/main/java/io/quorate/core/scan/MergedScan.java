@@ -222,7 +222,7 @@ public final class MergedScan implements PartitionScans {
 
     private void emit(Cursor cursor) {
         if (cursor.isEvicted || cursor.hasChanged) {
-            // An empty page continues, because it has not shown anything of the earlier state.
+            // An empty page continues, because the earlier state only covers keys before its first one.
             finished = cursor.hasChanged && !records.isEmpty();
             cursor.applied = cursor.hasChanged ? null : cursor.applied;
             cursor.isEvicted = false;

@@ -1,6 +1,5 @@
 package io.quorate.core.worker;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * majority. Insertion is cheap because most requests have the same timeout and so arrive in deadline order.
  */
 final class Deadlines {
-    private static final int MIN_EMPTY_TO_PURGE = 1_024;
+    private static final int MIN_EMPTY_TO_PURGE = 64;
 
     /** Empty once its request has completed. */
-    static final class Slot {
+    static final class Slot implements Comparable<Slot> {
         private final long nanos;
         private final long requestId;
         private @Nullable GatewayRequest request;
@@ -24,10 +23,14 @@ final class Deadlines {
             this.requestId = request.requestId;
             this.request = request;
         }
+
+        @Override
+        public int compareTo(Slot other) {
+            return nanos == other.nanos ? Long.compare(requestId, other.requestId) : Long.compare(nanos, other.nanos);
+        }
     }
 
-    private final PriorityQueue<Slot> slots = new PriorityQueue<>(
-            Comparator.<Slot>comparingLong(slot -> slot.nanos).thenComparingLong(slot -> slot.requestId));
+    private final PriorityQueue<Slot> slots = new PriorityQueue<>();
     private int empty;
 
     Slot add(GatewayRequest request) {

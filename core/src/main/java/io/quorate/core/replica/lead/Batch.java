@@ -49,10 +49,11 @@ final class Batch {
     private List<Change> changes = new ArrayList<>();
     private int bytes;
 
-    /** The positions in the open entry of the changes to keys and pages that later ones may replace. */
+    /** The positions in the open entry of the changes to keys, pages and slots that later ones may replace. */
     private final Map<Bytes, Integer> replaceableKeys = new HashMap<>();
 
     private final Map<Bytes, Integer> replaceablePages = new HashMap<>();
+    private final Map<Bytes, Integer> replaceableSlots = new HashMap<>();
     private final Set<Bytes> markers = new HashSet<>();
 
     private Consumer<Change> listener = _ -> {};
@@ -158,11 +159,16 @@ final class Batch {
         merge(
                 replaceablePages,
                 key,
-                content.isEmpty()
-                        ? new Change.DeletePage(key)
-                        : new Change.PutPage(
-                                key,
-                                new Record(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER, "")));
+                content.isEmpty() ? new Change.DeletePage(key) : new Change.PutPage(key, record(content)));
+    }
+
+    /** Sets a slot of the transaction table. One that is freed and filled again takes a single change. */
+    void mergeSlot(Bytes id, Bytes content) {
+        merge(replaceableSlots, id, new Change.RenewSession(id, record(content)));
+    }
+
+    private Record record(Bytes content) {
+        return new Record(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER, "");
     }
 
     private void merge(Map<Bytes, Integer> positions, Bytes key, Change change) {
@@ -334,6 +340,7 @@ final class Batch {
         changes = new ArrayList<>();
         replaceableKeys.clear();
         replaceablePages.clear();
+        replaceableSlots.clear();
         bytes = 0;
     }
 }

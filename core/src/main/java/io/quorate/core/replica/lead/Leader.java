@@ -155,6 +155,9 @@ public final class Leader {
             barrierQueue.add(origin, request, deadlineNanos);
             return;
         }
+        if (!(request instanceof ClientRequest.Step step && step.request() instanceof TransactionRequest.Commit)) {
+            participant.applyCommits();
+        }
         switch (request) {
             case ClientRequest.Write(WriteRequest write) -> writes.write(origin, write, deadlineNanos, null);
             case ClientRequest.Transact(WriteRequest write, int partitions) ->
@@ -350,6 +353,7 @@ public final class Leader {
     public void stepDown() {
         term.end();
         responder.stepDown();
+        participant.applyCommits();
         locks.stepDown();
         coordinator.pauses().stepDown();
         transactionLog.stepDown();

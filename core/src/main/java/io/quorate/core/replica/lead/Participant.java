@@ -28,8 +28,10 @@ import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionRecord.Intent;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +50,7 @@ final class Participant {
     private static final long ASK_NANOS = 200 * Now.NANOS_PER_MILLI;
 
     private static final long CALL_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+    private static final long MAX_COMMIT_DELAY_NANOS = 10 * Now.NANOS_PER_MILLI;
 
     /** A reply takes no further page once it has this size. */
     private static final long PAGE_REPLY_BYTES = 2 << 20;
@@ -73,6 +76,8 @@ final class Participant {
 
     private record Call(Origin origin, long deadlineNanos, RunView view) {}
 
+    private record DelayedCommit(Origin origin, TransactionRequest.Commit request) {}
+
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
@@ -88,6 +93,9 @@ final class Participant {
 
     /** The transactions that wait for locks. A repeated request must not queue again. */
     private final Set<TransactionId> queued = new LinkedHashSet<>();
+
+    private final Deque<DelayedCommit> delayed = new ArrayDeque<>();
+    private long delayedUntilNanos = Long.MAX_VALUE;
 
     Participant(
             Replica replica,
@@ -325,8 +333,32 @@ final class Participant {
         }
     }
 
-    /** Backpressure does not apply, because the transaction has committed. */
+    /** While other intents are open, a commit waits briefly to share an entry with the next request. Its client has its reply. */
     void commit(Origin origin, TransactionRequest.Commit request) {
+        delayed.add(new DelayedCommit(origin, request));
+        if (delayed.size() >= intents.size() || locks.waiting() > 0) {
+            applyCommits();
+        } else if (delayed.size() == 1) {
+            delayedUntilNanos = context.nanos() + MAX_COMMIT_DELAY_NANOS;
+            context.wakeBy(delayedUntilNanos);
+        }
+    }
+
+    /** Ends the delay. Call it before any other request, which must not wait for the locks, and when the term has ended. */
+    void applyCommits() {
+        while (!delayed.isEmpty()) {
+            DelayedCommit next = delayed.removeFirst();
+            if (term.hasEnded()) {
+                notLeader(next.origin());
+            } else {
+                applyCommit(next.origin(), next.request());
+            }
+        }
+        delayedUntilNanos = Long.MAX_VALUE;
+    }
+
+    /** Backpressure does not apply, because the transaction has committed. */
+    private void applyCommit(Origin origin, TransactionRequest.Commit request) {
         Revision revision = Positions.revision(request.changes().position());
         Prepared prepared = intents.get(request.id());
         if (prepared != null && context.rules.commitsIntent(prepared.revision, revision)) {
@@ -373,6 +405,10 @@ final class Participant {
     }
 
     void tick() {
+        if (delayedUntilNanos <= context.nanos()) {
+            applyCommits();
+        }
+        context.wakeBy(delayedUntilNanos);
         if (!context.rules.asksAboutIntents()) {
             return;
         }

@@ -1,16 +1,15 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Record;
-import io.quorate.api.Value;
-import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.TransactionCodecV1;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.List;
 
 /** Writes a leader's intents and decisions to the slots of the {@link TransactionTable}, and waits for entries to commit. */
 final class TransactionLog {
@@ -22,6 +21,7 @@ final class TransactionLog {
     private final Replica replica;
     private final Batch batch;
     private final BitSet used = new BitSet();
+    private final List<Bytes> ids = new ArrayList<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     TransactionLog(Replica replica, Batch batch) {
@@ -48,9 +48,10 @@ final class TransactionLog {
     }
 
     private void write(int slot, Bytes content) {
-        batch.add(new Change.RenewSession(
-                IdempotencyIds.ofTransaction(slot),
-                new Record(Value.raw(content, ""), batch.revision(), batch.logTimeMillis(), Record.NEVER, "")));
+        while (ids.size() <= slot) {
+            ids.add(IdempotencyIds.ofTransaction(ids.size()));
+        }
+        batch.mergeSlot(ids.get(slot), content);
     }
 
     /** Runs one of the callbacks: the first once the entry is applied, or the second if the term ends before that. */

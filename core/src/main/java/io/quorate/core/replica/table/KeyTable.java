@@ -1,6 +1,7 @@
 package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
@@ -12,6 +13,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.wire.ByteWriter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,10 @@ public final class KeyTable {
     private MemTable active;
     private final Deque<FrozenTable> frozen = new ArrayDeque<>();
     private final Deque<FrozenTable> cached = new ArrayDeque<>();
+
+    /** The changed slots of transactions, by number. They change often, so they are encoded only when the table is frozen. */
+    private final List<@Nullable Record> transactionSlots = new ArrayList<>();
+
     private LogPosition applied;
     private long logTimeMillis;
     private ClockOffset clockOffset;
@@ -104,6 +110,12 @@ public final class KeyTable {
 
     /** Looks the key up in memory, whether or not it has expired. */
     public Lookup lookup(Space space, Bytes key) {
+        if (space == Space.IDEMPOTENCY && IdempotencyIds.isTransactionId(key)) {
+            int slot = IdempotencyIds.transactionSlot(key);
+            if (slot < transactionSlots.size() && transactionSlots.get(slot) instanceof Record record) {
+                return new Lookup.Found(record);
+            }
+        }
         Lookup known = active.get(space, key);
         if (known == null) {
             known = inNewest(frozen, space, key);
@@ -131,11 +143,22 @@ public final class KeyTable {
     public void apply(Entry entry) {
         Invariants.check(entry.index() == applied.index() + 1, "entries applied out of order");
         for (Change change : entry.changes()) {
-            apply(change);
+            if (change instanceof Change.RenewSession(Bytes id, Record record) && IdempotencyIds.isTransactionId(id)) {
+                putTransactionSlot(IdempotencyIds.transactionSlot(id), record);
+            } else {
+                apply(change);
+            }
         }
         applied = entry.position();
         logTimeMillis = entry.logTimeMillis();
         clockOffset = entry.clockOffset();
+    }
+
+    private void putTransactionSlot(int slot, Record record) {
+        while (transactionSlots.size() <= slot) {
+            transactionSlots.add(null);
+        }
+        transactionSlots.set(slot, record);
     }
 
     private void apply(Change change) {
@@ -166,6 +189,12 @@ public final class KeyTable {
      * Freezes the active table and starts a new one. Flushing the frozen table brings the store to {@link #applied}.
      */
     public FrozenTable freeze() {
+        for (int slot = 0; slot < transactionSlots.size(); slot++) {
+            if (transactionSlots.get(slot) instanceof Record record) {
+                apply(new Change.RenewSession(IdempotencyIds.ofTransaction(slot), record));
+            }
+        }
+        transactionSlots.clear();
         FrozenTable table = new FrozenTable(active);
         frozen.addFirst(table);
         active = new MemTable(seed);
@@ -197,6 +226,7 @@ public final class KeyTable {
     /** Resets the table after a snapshot was installed in the store. */
     public void reset(ReplicaMeta state) {
         active = new MemTable(seed);
+        transactionSlots.clear();
         frozen.clear();
         cached.clear();
         initialFlush = null;

@@ -14,6 +14,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
@@ -217,5 +218,18 @@ final class KeyTableTest {
         assertThat(table.logTimeMillis()).isEqualTo(10);
         apply(new Change.Time());
         assertThat(table.logTimeMillis()).isEqualTo(20);
+    }
+
+    @Test
+    void theLatestRecordOfATransactionSlotIsFlushed() {
+        Bytes id = IdempotencyIds.ofTransaction(384);
+        apply(new Change.RenewSession(id, record("first")));
+        apply(new Change.RenewSession(id, record("second")));
+
+        assertThat(table.lookup(Space.IDEMPOTENCY, id)).isEqualTo(found("second"));
+        assertThat(table.lookup(Space.IDEMPOTENCY, IdempotencyIds.ofTransaction(0)))
+                .isEqualTo(UNKNOWN);
+        assertThat(table.freeze().memTable().get(Space.IDEMPOTENCY, id)).isEqualTo(found("second"));
+        assertThat(table.freeze().memTable().isEmpty()).isTrue();
     }
 }
