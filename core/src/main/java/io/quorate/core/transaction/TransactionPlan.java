@@ -27,9 +27,6 @@ public final class TransactionPlan {
     /** The limit on the keys and values in a request. */
     public static final int MAX_BYTES = 2 << 20;
 
-    /** The Redis commands that never look at a string's value. */
-    private static final List<String> BLIND = List.of("MSET", "MSETNX", "DEL", "UNLINK", "EXISTS", "TOUCH", "WATCH");
-
     private final Partitioning partitioning;
     private final SortedMap<Integer, Map<Bytes, KeyUse>> uses = new TreeMap<>();
 
@@ -81,7 +78,7 @@ public final class TransactionPlan {
             LeaderCommands.find(command).ifPresent(spec -> {
                 Need need = spec.name().equals("MSET") && !mayNotify
                         ? Need.NOTHING
-                        : BLIND.contains(spec.name()) ? Need.VERSION : Need.VALUE;
+                        : LeaderCommands.isBlind(command) ? Need.VERSION : Need.VALUE;
                 boolean deletes = spec.name().equals("DEL") || spec.name().equals("UNLINK");
                 Access access = !spec.mayWrite() ? Access.READ : deletes ? Access.DELETE : Access.WRITE;
                 spec.keys(command).forEach(key -> plan.add(new KeyUse(key, access, need)));

@@ -155,7 +155,7 @@ class CollectionRunsTest extends RedisScenario {
         List<String> keys = IntStream.range(0, 17).mapToObj(key -> "k" + key).toList();
         keys.forEach(key -> call(0, "SETRANGE " + key + " 1048575 x"));
 
-        assertThat(call(0, "MSET " + String.join(" 1 ", keys) + " 1", "STRLEN k0"))
+        assertThat(call(0, "MSET " + String.join(" 1 ", keys) + " 1;MGET " + String.join(" ", keys), "STRLEN k0"))
                 .endsWith("nothing was changed 1048576");
     }
 

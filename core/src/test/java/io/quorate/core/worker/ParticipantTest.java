@@ -16,6 +16,8 @@ import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -117,5 +119,15 @@ class ParticipantTest extends RedisScenario {
 
         assertThat(isAcknowledged("a")).isTrue();
         assertThat(call(0, "GET a")).isEqualTo("new");
+    }
+
+    @Test
+    void valuesThatAreNotNeededMayExceedTheReadLimit() {
+        String[] keys = IntStream.range(0, 17).mapToObj(number -> "k" + number).toArray(String[]::new);
+        Stream.of(keys).forEach(key -> call(0, "SET " + key + " " + "x".repeat(1 << 20)));
+        run("checkpoint w1", "evict w1");
+        prepare(keys);
+
+        assertThat(vote("k0").records()).hasSize(17).allMatch(Optional::isPresent);
     }
 }

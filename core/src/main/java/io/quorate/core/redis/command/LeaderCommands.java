@@ -2,6 +2,7 @@ package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.LeaderCommand;
@@ -14,15 +15,21 @@ import io.quorate.core.redis.stream.StreamCommands;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The table of the commands that a leader runs. */
 public final class LeaderCommands {
 
     private static final Map<String, CommandSpec<LeaderCommand>> BY_NAME = new LinkedHashMap<>();
+
+    private static final List<String> BLIND =
+            List.of("SETEX", "PSETEX", "SETNX", "MSET", "MSETNX", "DEL", "UNLINK", "EXISTS", "TOUCH", "WATCH");
 
     static {
         Stream.of(
@@ -65,5 +72,30 @@ public final class LeaderCommands {
                     .ifPresent(spec -> spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key))));
         }
         return keys;
+    }
+
+    /** Whether the command never looks at a stored string, but at most at its existence, revision and TTL. */
+    public static boolean isBlind(Arguments command) {
+        String name = command.keyword(0);
+        return name.equals("SET")
+                ? IntStream.range(3, command.count())
+                        .noneMatch(index -> command.keyword(index).equals("GET"))
+                : BLIND.contains(name);
+    }
+
+    /** Returns the stored keys that a unit only watches, or uses in {@linkplain #isBlind blind} commands. */
+    public static Set<Bytes> blindKeys(Unit unit, int database) {
+        Set<Bytes> blind = new LinkedHashSet<>(unit.watched().keySet());
+        Set<Bytes> others = new LinkedHashSet<>();
+        for (Arguments command : unit.commands()) {
+            CommandSpec<LeaderCommand> spec = find(command).orElse(null);
+            if (spec == null || spec.family() == CommandFamily.SCRIPT) {
+                return Set.of();
+            }
+            Set<Bytes> keys = isBlind(command) ? blind : others;
+            spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key)));
+        }
+        blind.removeAll(others);
+        return blind;
     }
 }

@@ -5,15 +5,12 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.api.Value;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
-import io.quorate.core.redis.Budget;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
@@ -54,8 +51,6 @@ final class Participant {
 
     /** A reply takes no further page once it has this size. */
     private static final long PAGE_REPLY_BYTES = 2 << 20;
-
-    private static final Value OMITTED = Value.raw(Bytes.EMPTY, "");
 
     private static final class Prepared {
         final int slot;
@@ -222,25 +217,23 @@ final class Participant {
             return null;
         }
         List<Optional<Record>> records = new ArrayList<>(keys.size());
-        long readBytes = 0;
-        long sentBytes = 0;
-        for (int index = 0; index < keys.size() && readBytes <= Budget.MAX_READ_BYTES; index++) {
+        call.view()
+                .omitStrings(() -> new LinkedHashSet<>(keys.stream()
+                        .filter(use -> use.need() != KeyUse.Need.VALUE)
+                        .map(KeyUse::key)
+                        .toList()));
+        long bytes = 0;
+        for (int index = 0; index < keys.size() && bytes <= maxBytes; index++) {
             KeyUse use = keys.get(index);
-            Record record = use.need() == KeyUse.Need.NOTHING && !batch.mayHavePages()
-                    ? null
-                    : call.view().read(Space.KEYS, use.key()).orElse(null);
-            if (record != null) {
-                readBytes += record.value().bytes().length();
-                if (use.need() != KeyUse.Need.VALUE
-                        && CollectionType.of(record.value()).isEmpty()) {
-                    record =
-                            new Record(OMITTED, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
-                }
-                sentBytes += record.value().bytes().length();
-            }
-            records.add(Optional.ofNullable(record));
+            Optional<Record> record = use.need() == KeyUse.Need.NOTHING && !batch.mayHavePages()
+                    ? Optional.empty()
+                    : call.view().read(Space.KEYS, use.key());
+            records.add(use.need() == KeyUse.Need.VALUE ? record : record.map(RunView::withoutString));
+            bytes += records.getLast()
+                    .map(found -> found.value().bytes().length())
+                    .orElse(0);
         }
-        if (readBytes > Budget.MAX_READ_BYTES || sentBytes > maxBytes) {
+        if (bytes > maxBytes) {
             reply(call.origin(), TransactionReply.REFUSED);
         } else if (call.view().hasMisses()) {
             call.view().load(again, () -> notLeader(call.origin()));

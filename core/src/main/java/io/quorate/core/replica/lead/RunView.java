@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,17 +37,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunView implements PartitionView {
 
+    private static final Value OMITTED = Value.raw(Bytes.EMPTY, "");
+
+    /** Shorter strings take at most half of a unit's budget. */
+    private static final long MIN_OMITTED_BYTES = Budget.MAX_READ_BYTES / Budget.MAX_KEYS / 2;
+
     private record StoreKey(Space space, Bytes key) {}
+
+    /** @param isWhole false if the string was omitted, so that a later unit may have to read it again */
+    private record Loaded(Optional<Record> record, boolean isWhole) {}
 
     private final Replica replica;
     private final WorkerContext context;
     private final Batch batch;
-    private final Map<StoreKey, Optional<Record>> stored = new LinkedHashMap<>();
+    private final Map<StoreKey, Loaded> stored = new LinkedHashMap<>();
     private final Set<StoreKey> misses = new LinkedHashSet<>();
     private final Map<ScanRequest, ScannedKeys> pages = new LinkedHashMap<>();
     private final List<Integer> seeds = new ArrayList<>();
     private @Nullable Transaction transaction;
     private RemoteKeys remote = RemoteKeys.NONE;
+    private Supplier<Set<Bytes>> findBlindKeys = Set::of;
+    private @Nullable Set<Bytes> blindKeys;
     private boolean hasListed;
     private int usedSeeds;
     private @Nullable ScanRequest missedPage;
@@ -64,6 +76,31 @@ final class RunView implements PartitionView {
     void include(Transaction acquired) {
         transaction = acquired;
         remote = acquired.remote();
+    }
+
+    /** Lets the long strings of these keys read as empty, so that they take no memory and no budget. */
+    void omitStrings(Supplier<Set<Bytes>> keys) {
+        findBlindKeys = keys;
+        blindKeys = null;
+    }
+
+    private boolean isBlind(Bytes key) {
+        if (blindKeys == null) {
+            blindKeys = findBlindKeys.get();
+        }
+        return blindKeys.contains(key);
+    }
+
+    private Record needed(Space space, Bytes key, Record record) {
+        return space == Space.KEYS && record.value().bytes().length() >= MIN_OMITTED_BYTES && isBlind(key)
+                ? withoutString(record)
+                : record;
+    }
+
+    static Record withoutString(Record record) {
+        return CollectionType.of(record.value()).isPresent()
+                ? record
+                : new Record(OMITTED, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
     }
 
     RemoteKeys remote() {
@@ -165,20 +202,33 @@ final class RunView implements PartitionView {
             requiredIndex = batch.lastAssignedIndex();
         }
         return switch (batch.lookup(space, key)) {
-            case Lookup.Found(Record record) -> Optional.of(record);
+            case Lookup.Found(Record record) -> Optional.of(needed(space, key, record));
             case Lookup.Absent _ -> Optional.empty();
             case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key));
         };
     }
 
     private Optional<Record> readStore(StoreKey at) {
-        Optional<Record> known = stored.get(at);
-        if (known != null) {
-            return known;
+        Loaded known = stored.get(at);
+        if (known != null && (known.isWhole() || isBlind(at.key()))) {
+            return known.record().map(record -> needed(at.space(), at.key(), record));
         }
         Optional<RedisEnvironment.Stored> now = context.redis.readNow(replica.partition, at.space(), at.key());
-        now.ifPresentOrElse(found -> stored.put(at, found.record()), () -> misses.add(at));
-        return now.flatMap(RedisEnvironment.Stored::record);
+        if (now.isEmpty()) {
+            misses.add(at);
+        }
+        return now.flatMap(found -> keep(at, found.record()));
+    }
+
+    private Optional<Record> keep(StoreKey at, Optional<Record> record) {
+        Loaded loaded = loaded(at, record);
+        stored.put(at, loaded);
+        return loaded.record();
+    }
+
+    private Loaded loaded(StoreKey at, Optional<Record> record) {
+        Optional<Record> kept = record.map(found -> needed(at.space(), at.key(), found));
+        return new Loaded(kept, kept.equals(record));
     }
 
     /** Adds a key that a later unit declares to the next load, unless it is in memory. */
@@ -217,8 +267,8 @@ final class RunView implements PartitionView {
         usedSeeds = 0;
         // These may have changed since they were loaded, and that change could now be flushed and evicted.
         stored.replaceAll((at, record) -> switch (batch.lookup(at.space(), at.key())) {
-            case Lookup.Found(Record newer) -> Optional.of(newer);
-            case Lookup.Absent _ -> Optional.empty();
+            case Lookup.Found(Record newer) -> loaded(at, Optional.of(newer));
+            case Lookup.Absent _ -> loaded(at, Optional.empty());
             case Lookup.NotInMemory _ -> record;
         });
         Runnable failed = () -> {
@@ -249,8 +299,8 @@ final class RunView implements PartitionView {
                             at.space(),
                             at.key(),
                             record -> {
-                                stored.put(at, record);
-                                loadedBytes += record.map(Record::bytes).orElse(0L);
+                                loadedBytes +=
+                                        keep(at, record).map(Record::bytes).orElse(0L);
                                 loadEnded(onLoaded, onFailed);
                             },
                             failed);

@@ -312,7 +312,9 @@ final class Runs {
         }
         Keyspace keyspace = keyspace(request, events, run.view);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
-        Reply reply = interpreter.run(log.next());
+        Unit unit = log.next();
+        run.view.omitStrings(() -> LeaderCommands.blindKeys(unit, request.database()));
+        Reply reply = interpreter.run(unit);
         if (run.waiter != null && BlockingCommand.isNullReply(reply)) {
             run.resolved = run.waiter.command.withResolvedIds(keyspace);
         }
