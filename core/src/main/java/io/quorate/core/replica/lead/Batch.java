@@ -162,8 +162,15 @@ final class Batch {
                 content.isEmpty() ? new Change.DeletePage(key) : new Change.PutPage(key, record(content)));
     }
 
-    /** Sets a slot of the transaction table. One that is freed and filled again takes a single change. */
-    void mergeSlot(Bytes id, Bytes content) {
+    /**
+     * Sets a slot of the transaction table. One that is freed and filled again takes a single change.
+     *
+     * @param isDecision whether it goes last in any case, so that the entry has its transactions in their serial order
+     */
+    void mergeSlot(Bytes id, Bytes content, boolean isDecision) {
+        if (isDecision) {
+            replaceableSlots.remove(id);
+        }
         merge(replaceableSlots, id, new Change.RenewSession(id, record(content)));
     }
 

@@ -38,20 +38,20 @@ final class TransactionLog {
     int add(TransactionRecord record) {
         int slot = used.nextClearBit(0);
         used.set(slot);
-        write(slot, TransactionCodecV1.encode(record));
+        batch.mergeSlot(id(slot), TransactionCodecV1.encode(record), record instanceof TransactionRecord.Decision);
         return slot;
     }
 
     void remove(int slot) {
         used.clear(slot);
-        write(slot, Bytes.EMPTY);
+        batch.mergeSlot(id(slot), Bytes.EMPTY, false);
     }
 
-    private void write(int slot, Bytes content) {
+    private Bytes id(int slot) {
         while (ids.size() <= slot) {
             ids.add(IdempotencyIds.ofTransaction(ids.size()));
         }
-        batch.mergeSlot(ids.get(slot), content);
+        return ids.get(slot);
     }
 
     /** Runs one of the callbacks: the first once the entry is applied, or the second if the term ends before that. */
