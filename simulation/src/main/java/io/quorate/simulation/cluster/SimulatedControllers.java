@@ -76,14 +76,19 @@ public final class SimulatedControllers {
         return active;
     }
 
-    /** Returns the controller that receives a heartbeat. With the injected bug, this may be a deposed one. */
-    Optional<SimulatedController> heartbeatTarget() {
-        if (!cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) || time.chance(0.5)) {
+    /** Returns the controller that receives a heartbeat. With the injected bug, half of the workers stay with a deposed one. */
+    Optional<SimulatedController> heartbeatTarget(String worker) {
+        if (!cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) || worker.hashCode() % 2 == 0) {
             return active;
         }
-        return controllers.stream()
-                .filter(each -> each.core().filter(ControllerCore::active).isPresent())
-                .findFirst();
+        return controllers.stream().filter(this::decidesAlone).findFirst().or(() -> active);
+    }
+
+    /** Whether the injected bug keeps a deposed controller active, and unaware of its successor's commands. */
+    private boolean decidesAlone(SimulatedController controller) {
+        return cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE)
+                && !active.equals(Optional.of(controller))
+                && controller.core().filter(ControllerCore::active).isPresent();
     }
 
     /** Returns the state that results from the committed commands. */
@@ -105,8 +110,9 @@ public final class SimulatedControllers {
             } else if ((stillActive || late) && hasMajority() && controllers.contains(proposer)) {
                 Command entry = new Command(committed.size() + 1L, proposedIn, command);
                 commit(entry);
-                controllers.forEach(
-                        controller -> controller.catchUp(time.random().nextLong(50, 3_000)));
+                controllers.stream()
+                        .filter(controller -> !decidesAlone(controller))
+                        .forEach(controller -> controller.catchUp(time.random().nextLong(50, 3_000)));
                 proposer.deliverLater(
                         3_000,
                         new ControllerInput.ProposalCompleted(proposal, new ProposalOutcome.Committed(entry.index())));

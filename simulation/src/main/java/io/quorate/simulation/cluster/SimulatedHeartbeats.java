@@ -92,7 +92,7 @@ final class SimulatedHeartbeats {
     }
 
     private void send() {
-        Optional<SimulatedController> controller = cluster.controllers().heartbeatTarget();
+        Optional<SimulatedController> controller = cluster.controllers().heartbeatTarget(worker.id);
         if (inFlight || controller.isEmpty() || worker.isPaused()) {
             return;
         }

@@ -90,7 +90,7 @@ public final class LeaderCommands {
         for (Arguments command : unit.commands()) {
             CommandSpec<LeaderCommand> spec = find(command).orElse(null);
             if (spec == null || spec.family() == CommandFamily.SCRIPT) {
-                return Set.of();
+                return new LinkedHashSet<>();
             }
             Set<Bytes> keys = isBlind(command) ? blind : others;
             spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key)));

@@ -112,7 +112,8 @@ public final class KeyTable {
     public Lookup lookup(Space space, Bytes key) {
         if (space == Space.IDEMPOTENCY && IdempotencyIds.isTransactionId(key)) {
             int slot = IdempotencyIds.transactionSlot(key);
-            if (slot < transactionSlots.size() && transactionSlots.get(slot) instanceof Record record) {
+            Record record = slot < transactionSlots.size() ? transactionSlots.get(slot) : null;
+            if (record != null) {
                 return new Lookup.Found(record);
             }
         }
@@ -190,7 +191,8 @@ public final class KeyTable {
      */
     public FrozenTable freeze() {
         for (int slot = 0; slot < transactionSlots.size(); slot++) {
-            if (transactionSlots.get(slot) instanceof Record record) {
+            Record record = transactionSlots.get(slot);
+            if (record != null) {
                 apply(new Change.RenewSession(IdempotencyIds.ofTransaction(slot), record));
             }
         }
