@@ -121,7 +121,8 @@ final class SurvivingReplicas {
         return held.values().stream()
                 .anyMatch(other -> other.commitIndex() > report.commitIndex()
                         && other.last().term() < lastTerm
-                        && lastTerm < other.term());
+                        && lastTerm < other.term()
+                        && !report.agreesWith(other, other.commitIndex()));
     }
 
     SalvagePlan.Loss loss() {

@@ -220,6 +220,7 @@ public final class ReplicaRoles implements Replica.Role {
                 role(),
                 leader != null && leader.isEstablished(),
                 replica.log().last(),
+                replica.log().termEnds(replica.commitIndex()),
                 replica.commitIndex(),
                 replica.table().applied().index(),
                 sizeBytes(),

@@ -29,6 +29,8 @@ final class FakeWorker {
     static final class Replica {
         long term;
         LogPosition last = LogPosition.START;
+        List<LogPosition> termEnds = List.of();
+        long uncommitted;
         boolean follows;
 
         Directive.@Nullable Lead leading;
@@ -148,8 +150,9 @@ final class FakeWorker {
                 replica.leading != null ? Role.LEADER : replica.follows ? Role.FOLLOWER : Role.FENCED,
                 replica.established,
                 replica.last,
-                replica.last.index(),
-                replica.last.index(),
+                replica.termEnds,
+                replica.last.index() - replica.uncommitted,
+                replica.last.index() - replica.uncommitted,
                 REPLICA_BYTES,
                 replica.damaged,
                 replica.leading == null ? List.of() : peers(partition, replica, replica.leading, stage))));

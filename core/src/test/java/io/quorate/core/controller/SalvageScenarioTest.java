@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests recovery from the loss of too many replicas, or of a majority of the controllers. */
@@ -180,13 +181,16 @@ class SalvageScenarioTest {
         assertThat(cluster.salvage(plan().gone()).orElseThrow()).contains("nothing to salvage");
     }
 
-    @Test
-    void aLogOfAnAbandonedTermDoesNotUndoWhatASurvivorApplied() {
+    @ParameterizedTest
+    @CsvSource({"0, false", "8, false", "9, true"})
+    void aLogOfALaterTermSurvivesOnlyIfItHasWhatAnotherSurvivorApplied(long endOfTermTwo, boolean survives) {
         TestCluster five = TestCluster.of(1, 5, 5, 3).upgraded();
         List<FakeWorker> members = five.members(0).stream().map(five::worker).toList();
         members.subList(0, 3).forEach(FakeWorker::stop);
         replica(members.get(3)).term = 3;
-        replica(members.get(3)).last = new LogPosition(3, 5);
+        replica(members.get(3)).last = new LogPosition(3, 12);
+        replica(members.get(3)).uncommitted = 7;
+        replica(members.get(3)).termEnds = endOfTermTwo == 0 ? List.of() : List.of(new LogPosition(2, endOfTermTwo));
         replica(members.get(4)).term = 4;
         replica(members.get(4)).last = new LogPosition(2, 9);
         five.run(10_000);
@@ -197,7 +201,7 @@ class SalvageScenarioTest {
                         .getFirst()
                         .survivors())
                 .extracting(SalvagePlan.Survivor::worker)
-                .containsExactly(members.get(4).id);
+                .isEqualTo(survives ? List.of(members.get(3).id, members.get(4).id) : List.of(members.get(4).id));
     }
 
     @Test

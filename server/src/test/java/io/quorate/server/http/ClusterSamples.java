@@ -62,6 +62,7 @@ final class ClusterSamples {
                 PartitionReport.Role.LEADER,
                 true,
                 new LogPosition(5, 120),
+                List.of(new LogPosition(4, 118)),
                 118,
                 117,
                 4_096,

@@ -68,6 +68,7 @@ class HeartbeatHttpTest {
                         + "\"zone\":\"east\",\"draining\":false,\"writeQuorum\":2,\"wallMillis\":1700000000000,"
                         + "\"mapVersion\":9,\"quietMillis\":800,\"sequence\":41,\"full\":false,\"reports\":[{\"partition\":3,\"term\":5,"
                         + "\"role\":\"LEADER\",\"established\":true,\"last\":{\"term\":5,\"index\":120},"
+                        + "\"termEnds\":[{\"term\":4,\"index\":118}],"
                         + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"peers\":[{\"member\":"
                         + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
                         + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
@@ -81,11 +82,14 @@ class HeartbeatHttpTest {
                 ",\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false"
                         + ",\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}";
         String whole = json(ClusterSamples.heartbeat("w1"));
-        Bytes ofFirstRelease = Bytes.utf8(whole.replace(later, "").replace("\"damaged\":true,", ""));
+        Bytes ofFirstRelease = Bytes.utf8(whole.replace(later, "")
+                .replace("\"damaged\":true,", "")
+                .replace("\"termEnds\":[{\"term\":4,\"index\":118}],", ""));
         assertThat(HeartbeatJson.readHeartbeat(ofFirstRelease).map(Heartbeat::software))
                 .contains(Software.FIRST_RELEASE);
         assertThat(HeartbeatJson.readHeartbeat(ofFirstRelease).orElseThrow().reports())
-                .noneMatch(PartitionReport::damaged);
+                .noneMatch(PartitionReport::damaged)
+                .allMatch(report -> report.termEnds().isEmpty());
     }
 
     /** Golden text: controllers of this release send it, and workers of the next release must read it. */

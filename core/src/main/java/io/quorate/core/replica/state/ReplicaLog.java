@@ -19,6 +19,8 @@ public final class ReplicaLog {
     /** A chunk ends early at this size. */
     private static final long CHUNK_BYTES = 64 << 10;
 
+    private static final int MAX_TERM_ENDS = 8;
+
     private LogPosition base;
     private long baseOffset;
     private long durableIndex;
@@ -110,6 +112,19 @@ public final class ReplicaLog {
         return isPacked(index)
                 ? chunk(index).last().term()
                 : slot(index).entry().term();
+    }
+
+    /** Returns the last entry of each term but the last, from {@code first} on; at most {@link #MAX_TERM_ENDS}. */
+    public List<LogPosition> termEnds(long first) {
+        List<LogPosition> ends = new ArrayList<>();
+        for (long index = Math.max(first, base.index());
+                index < lastIndex && termAt(index) < lastTerm && ends.size() < MAX_TERM_ENDS;
+                index++) {
+            if (termAt(index) < termAt(index + 1)) {
+                ends.add(new LogPosition(termAt(index), index));
+            }
+        }
+        return ends;
     }
 
     public boolean matches(LogPosition position) {

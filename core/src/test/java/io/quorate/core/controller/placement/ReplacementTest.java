@@ -32,6 +32,7 @@ class ReplacementTest {
                 Role.LEADER,
                 true,
                 new LogPosition(1, 9_000),
+                List.of(),
                 9_000,
                 9_000,
                 0,

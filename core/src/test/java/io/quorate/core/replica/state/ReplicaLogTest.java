@@ -176,4 +176,15 @@ final class ReplicaLogTest {
         assertThat(log.termAt(41)).isEqualTo(2);
         assertThatThrownBy(() -> log.truncateFrom(5)).isInstanceOf(IllegalStateException.class);
     }
+
+    @Test
+    void theEndsOfEarlierTermsAreListedFromAnIndex() {
+        appendTo(3);
+        log.append(entry(2, 4, 1), 104);
+        log.append(entry(5, 5, 2), 105);
+
+        assertThat(log.termEnds(2)).containsExactly(new LogPosition(1, 3), new LogPosition(2, 4));
+        assertThat(log.termEnds(4)).containsExactly(new LogPosition(2, 4));
+        assertThat(log.termEnds(5)).isEmpty();
+    }
 }

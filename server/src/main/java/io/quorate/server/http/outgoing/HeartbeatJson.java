@@ -49,6 +49,9 @@ public final class HeartbeatJson {
     /** An optional member of a replica report; defaults to false. */
     private static final String DAMAGED = "damaged";
 
+    /** An optional member of a replica report; defaults to an empty list. */
+    private static final String TERM_ENDS = "termEnds";
+
     /** An optional member of {@code software}; defaults to false. */
     private static final String CERTIFIED = "certified";
 
@@ -104,8 +107,9 @@ public final class HeartbeatJson {
 
     private static ObjectNode withDefaults(ObjectNode received) {
         for (JsonNode report : received.path("reports")) {
-            if (report instanceof ObjectNode members && !members.has(DAMAGED)) {
-                members.put(DAMAGED, false);
+            if (report instanceof ObjectNode members) {
+                members.putIfAbsent(DAMAGED, members.booleanNode(false));
+                members.putIfAbsent(TERM_ENDS, members.arrayNode());
             }
         }
         if (received.path("software") instanceof ObjectNode members && !members.has(CERTIFIED)) {
