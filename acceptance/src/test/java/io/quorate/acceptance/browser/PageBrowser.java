@@ -11,6 +11,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.NetworkLock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class PageBrowser implements AutoCloseable {
     /** Playwright's default of 5 s is less than a page needs to load, or to refresh, on a busy machine. */
     private static final double ASSERTION_TIMEOUT_MILLIS = 90_000;
 
+    private final NetworkLock network = NetworkLock.toBrowse();
     private final Playwright playwright =
             Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     private final Browser browser;
@@ -100,5 +102,6 @@ final class PageBrowser implements AutoCloseable {
     public void close() {
         browser.close();
         playwright.close();
+        network.close();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.acceptance.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.cluster.NetworkLock;
 import io.quorate.acceptance.cluster.PortBlock;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import picocli.CommandLine;
@@ -18,6 +20,9 @@ import picocli.CommandLine;
 class TortureIT {
     private static final String SEED = "20";
     private static final String FAULTS = "kill,kill-controller,pause,pause-controller,lose-disk,cut,fill-disk";
+
+    @AutoClose
+    final NetworkLock network = NetworkLock.toChangeInterfaces();
 
     @Test
     void a_short_run_has_no_violations_and_a_tampered_history_is_detected(TestReporter reporter) throws IOException {
