@@ -6,10 +6,8 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.TransactionCodecV1;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.List;
 
 /** Writes a leader's intents and decisions to the slots of the {@link TransactionTable}, and waits for entries to commit. */
 final class TransactionLog {
@@ -21,7 +19,6 @@ final class TransactionLog {
     private final Replica replica;
     private final Batch batch;
     private final BitSet used = new BitSet();
-    private final List<Bytes> ids = new ArrayList<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     TransactionLog(Replica replica, Batch batch) {
@@ -38,20 +35,16 @@ final class TransactionLog {
     int add(TransactionRecord record) {
         int slot = used.nextClearBit(0);
         used.set(slot);
-        batch.mergeSlot(id(slot), TransactionCodecV1.encode(record), record instanceof TransactionRecord.Decision);
+        batch.mergeSlot(
+                IdempotencyIds.ofTransaction(slot),
+                TransactionCodecV1.encode(record),
+                record instanceof TransactionRecord.Decision);
         return slot;
     }
 
     void remove(int slot) {
         used.clear(slot);
-        batch.mergeSlot(id(slot), Bytes.EMPTY, false);
-    }
-
-    private Bytes id(int slot) {
-        while (ids.size() <= slot) {
-            ids.add(IdempotencyIds.ofTransaction(ids.size()));
-        }
-        return ids.get(slot);
+        batch.mergeSlot(IdempotencyIds.ofTransaction(slot), Bytes.EMPTY, false);
     }
 
     /** Runs one of the callbacks: the first once the entry is applied, or the second if the term ends before that. */

@@ -13,9 +13,10 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.wire.ByteWriter;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,8 @@ public final class KeyTable {
     private final Deque<FrozenTable> frozen = new ArrayDeque<>();
     private final Deque<FrozenTable> cached = new ArrayDeque<>();
 
-    /** The changed slots of transactions, by number. They change often, so they are encoded only when the table is frozen. */
-    private final List<@Nullable Record> transactionSlots = new ArrayList<>();
+    /** The changed slots of transactions. They change often, so they are encoded only when the table is frozen. */
+    private final Map<Bytes, Record> transactionSlots = new LinkedHashMap<>();
 
     private LogPosition applied;
     private long logTimeMillis;
@@ -110,14 +111,8 @@ public final class KeyTable {
 
     /** Looks the key up in memory, whether or not it has expired. */
     public Lookup lookup(Space space, Bytes key) {
-        if (space == Space.IDEMPOTENCY && IdempotencyIds.isTransactionId(key)) {
-            int slot = IdempotencyIds.transactionSlot(key);
-            Record record = slot < transactionSlots.size() ? transactionSlots.get(slot) : null;
-            if (record != null) {
-                return new Lookup.Found(record);
-            }
-        }
-        Lookup known = active.get(space, key);
+        Record slot = space == Space.IDEMPOTENCY ? transactionSlots.get(key) : null;
+        Lookup known = slot == null ? active.get(space, key) : new Lookup.Found(slot);
         if (known == null) {
             known = inNewest(frozen, space, key);
         }
@@ -145,7 +140,7 @@ public final class KeyTable {
         Invariants.check(entry.index() == applied.index() + 1, "entries applied out of order");
         for (Change change : entry.changes()) {
             if (change instanceof Change.RenewSession(Bytes id, Record record) && IdempotencyIds.isTransactionId(id)) {
-                putTransactionSlot(IdempotencyIds.transactionSlot(id), record);
+                transactionSlots.put(id, record);
             } else {
                 apply(change);
             }
@@ -153,13 +148,6 @@ public final class KeyTable {
         applied = entry.position();
         logTimeMillis = entry.logTimeMillis();
         clockOffset = entry.clockOffset();
-    }
-
-    private void putTransactionSlot(int slot, Record record) {
-        while (transactionSlots.size() <= slot) {
-            transactionSlots.add(null);
-        }
-        transactionSlots.set(slot, record);
     }
 
     private void apply(Change change) {
@@ -190,12 +178,7 @@ public final class KeyTable {
      * Freezes the active table and starts a new one. Flushing the frozen table brings the store to {@link #applied}.
      */
     public FrozenTable freeze() {
-        for (int slot = 0; slot < transactionSlots.size(); slot++) {
-            Record record = transactionSlots.get(slot);
-            if (record != null) {
-                apply(new Change.RenewSession(IdempotencyIds.ofTransaction(slot), record));
-            }
-        }
+        transactionSlots.forEach((id, record) -> apply(new Change.RenewSession(id, record)));
         transactionSlots.clear();
         FrozenTable table = new FrozenTable(active);
         frozen.addFirst(table);
