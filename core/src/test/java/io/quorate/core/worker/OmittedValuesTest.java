@@ -46,8 +46,17 @@ class OmittedValuesTest extends RedisScenario {
     @ValueSource(booleans = {false, true})
     void otherCommandsOfTheRequestSeeTheWholeValue(boolean isEvicted) {
         store(List.of("a", "b", "c"), 2_000, isEvicted);
+        // A request that must load its slot record prefetches the keys before any command has omitted them.
+        call(1, "SET other v");
 
-        assertThat(call(1, "EXISTS a b c", "APPEND a y", "EXISTS b;EXPIRE b 100", "STRLEN b", "SET c v get"))
-                .isEqualTo("3 2001 [1 1] 2000 " + Bytes.utf8("x".repeat(2_000)));
+        assertThat(call(
+                        1,
+                        "EXISTS a b c",
+                        "STRLEN a",
+                        "APPEND a y",
+                        "EXISTS b;EXPIRE b 100",
+                        "STRLEN b",
+                        "SET c v get"))
+                .isEqualTo("3 2000 2001 [1 1] 2000 " + Bytes.utf8("x".repeat(2_000)));
     }
 }
