@@ -57,17 +57,20 @@ final class Compiler extends InputStream {
     private int branches;
     private int commas;
     private int functions;
+    private boolean isTooLarge;
 
     private Compiler(String source) {
         this.lexer = new Lexer(source, new Meter(new Budget(), 0));
     }
 
     static Bytecode compile(String source) throws CommandException {
+        Compiler compiler = new Compiler(source);
         try {
-            return new Compiler(source).compile();
+            return compiler.compile();
         } catch (LuaError error) {
-            throw new CommandException("ERR Error compiling script (new function): "
-                    + Values.toLine(error.value().toString()));
+            String message = "ERR Error compiling script (new function): "
+                    + Values.toLine(error.value().toString());
+            throw compiler.isTooLarge ? CommandException.limit(message) : new CommandException(message);
         }
     }
 
@@ -77,13 +80,18 @@ final class Compiler extends InputStream {
         } catch (org.luaj.vm2.LuaError error) {
             throw lexer.error(reword(String.valueOf(error.getMessage())), token.text());
         } catch (Meter.Exceeded _) {
-            throw lexer.error("script has too many numbers", token.text());
+            throw tooLarge("script has too many numbers");
         } catch (LuaError error) {
             throw error;
         } catch (IOException | RuntimeException _) {
             // LuaJ fails with a NullPointerException while it reports one of these limits.
-            throw lexer.error("script has more than 200 local variables in scope or 255 upvalues", token.text());
+            throw tooLarge("script has more than 200 local variables in scope or 255 upvalues");
         }
+    }
+
+    private LuaError tooLarge(String message) {
+        isTooLarge = true;
+        return lexer.error(message, token.text());
     }
 
     private String reword(String message) {
@@ -180,14 +188,13 @@ final class Compiler extends InputStream {
             default -> {}
         }
         if (tokens > MAX_TOKENS) {
-            throw lexer.error("script has more than " + MAX_TOKENS + " tokens", token.text());
+            throw tooLarge("script has more than " + MAX_TOKENS + " tokens");
         }
         if (branches > MAX_BRANCHES) {
-            throw lexer.error(
-                    "script has more than " + MAX_BRANCHES + " uses of and, or, elseif and break", token.text());
+            throw tooLarge("script has more than " + MAX_BRANCHES + " uses of and, or, elseif and break");
         }
         if (commas > MAX_COMMAS) {
-            throw lexer.error("function or expression too complex", token.text());
+            throw tooLarge("function or expression too complex");
         }
     }
 }

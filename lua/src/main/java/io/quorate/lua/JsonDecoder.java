@@ -68,7 +68,7 @@ final class JsonDecoder {
 
     private Table readTable(boolean isObject) {
         if (++depth > JsonEncoder.MAX_DEPTH) {
-            throw error("Found too many nested data structures (" + depth + ")", next);
+            throw meter.exceed("the script decoded more than " + JsonEncoder.MAX_DEPTH + " nested tables");
         }
         Token end = isObject ? Token.T_OBJ_END : Token.T_ARR_END;
         Table table = new Table(meter);

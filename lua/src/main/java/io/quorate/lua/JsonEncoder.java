@@ -48,7 +48,7 @@ final class JsonEncoder {
             writeNumber(number);
         } else if (value instanceof Table table) {
             if (++depth > MAX_DEPTH) {
-                throw error("Cannot serialise, excessive nesting (" + depth + ")");
+                throw call.meter.exceed("the script encoded more than " + MAX_DEPTH + " nested tables");
             }
             writeTable(table);
             depth--;

@@ -19,7 +19,7 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) i
 
     static Script compile(Bytes source) throws CommandException {
         if (source.length() > MAX_SOURCE_BYTES) {
-            throw new CommandException(
+            throw CommandException.limit(
                     "ERR the script has more than " + MAX_SOURCE_BYTES + " bytes: pass data in ARGV instead");
         }
         String text = Values.fromBytes(source);

@@ -34,6 +34,7 @@ public final class Budget {
     private long work;
     private long readBytes;
     private @Nullable String exceeded;
+    private boolean isSpent;
 
     /** Counts a script's work; returns whether it may continue. */
     public boolean charge(long units) {
@@ -63,13 +64,24 @@ public final class Budget {
 
     /** Stops the unit. The first reason is reported. */
     public void exceed(String reason) {
+        isSpent |= exceeded == null;
+        stop("ERR " + reason);
+    }
+
+    /** Stops the unit at a command that only Redis accepts. The first error is reported. */
+    public void stop(String error) {
         if (exceeded == null) {
-            exceeded = reason;
+            exceeded = error;
         }
     }
 
     public boolean isExceeded() {
         return exceeded != null;
+    }
+
+    /** Whether the unit was stopped by {@link #exceed}, so that running it again may be expensive. */
+    public boolean isSpent() {
+        return isSpent;
     }
 
     public long work() {
@@ -78,6 +90,6 @@ public final class Budget {
 
     /** The reply of a unit that was stopped. */
     public Reply.ErrorReply failure() {
-        return new Reply.ErrorReply("ERR " + exceeded + "; nothing was changed");
+        return new Reply.ErrorReply(exceeded + "; nothing was changed");
     }
 }

@@ -2,8 +2,28 @@ package io.quorate.core.redis;
 
 /** Rejects a command during validation. The message is the error reply. */
 public final class CommandException extends Exception {
+
+    private final boolean isLimit;
+
     public CommandException(String message) {
+        this(message, false);
+    }
+
+    private CommandException(String message, boolean isLimit) {
         super(message, null, false, false);
+        this.isLimit = isLimit;
+    }
+
+    /**
+     * Rejects a command that Redis would accept. Applications do not expect that, so the transaction or script that contains
+     * the command is discarded as a whole.
+     */
+    public static CommandException limit(String message) {
+        return new CommandException(message, true);
+    }
+
+    public boolean isLimit() {
+        return isLimit;
     }
 
     public Reply.ErrorReply reply() {

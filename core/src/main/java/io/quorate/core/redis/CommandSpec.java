@@ -164,10 +164,10 @@ public record CommandSpec<H>(
         int max = Limits.MAX_KEY_BYTES - Databases.prefix(database).length();
         for (Bytes key : keys(arguments)) {
             if (key.isEmpty()) {
-                throw new CommandException("ERR a key has at least one byte here");
+                throw CommandException.limit("ERR a key has at least one byte here");
             }
             if (key.length() > max) {
-                throw new CommandException("ERR the key is longer than " + max + " bytes");
+                throw CommandException.limit("ERR the key is longer than " + max + " bytes");
             }
         }
     }

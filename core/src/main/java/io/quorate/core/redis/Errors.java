@@ -62,7 +62,7 @@ public final class Errors {
 
     public static void checkLength(Bytes value, int maxValueBytes) throws CommandException {
         if (value.length() > maxValueBytes) {
-            throw new CommandException("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
+            throw CommandException.limit("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
         }
     }
 

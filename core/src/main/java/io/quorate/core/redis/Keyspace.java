@@ -159,7 +159,7 @@ public final class Keyspace {
     public Value valueFor(Bytes source, Bytes destination, boolean isMoved) throws CommandException {
         Value value = stored(source).orElseThrow();
         if (isCollection(value) && !partition.areTogether(source, destination)) {
-            throw new CommandException(Errors.CROSS_SLOT);
+            throw CommandException.limit(Errors.CROSS_SLOT);
         }
         if (StoredCollection.idOf(value).isEmpty()
                 || (isMoved && pagePrefix(source).equals(pagePrefix(destination)))) {

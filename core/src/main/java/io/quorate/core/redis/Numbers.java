@@ -14,6 +14,11 @@ public final class Numbers {
     /** The most digits before the point, as many as a double can have. */
     private static final int MAX_DIGITS = 309;
 
+    /** The same two limits in Redis, which computes with a long double. */
+    private static final int REDIS_NUMBER_BYTES = 5_120;
+
+    private static final int REDIS_DIGITS = 4_932;
+
     /** The number of decimal places, as in Redis. */
     private static final int DECIMALS = 17;
 
@@ -39,8 +44,9 @@ public final class Numbers {
             }
         }
         sum = sum.setScale(DECIMALS, RoundingMode.HALF_EVEN);
-        if (infinite || !isInRange(sum)) {
-            throw new CommandException("ERR increment would produce NaN or Infinity");
+        if (infinite || digits(sum) > MAX_DIGITS) {
+            String error = "ERR increment would produce NaN or Infinity";
+            throw infinite ? new CommandException(error) : CommandException.limit(error);
         }
         return Bytes.utf8(sum.signum() == 0 ? "0" : sum.stripTrailingZeros().toPlainString());
     }
@@ -50,21 +56,27 @@ public final class Numbers {
                 && Arguments.keyword(given).matches("[+-]?INF(INITY)?");
     }
 
-    /** Parses a decimal; empty if it is malformed or has too many digits. */
-    public static Optional<BigDecimal> decimal(Bytes given) {
-        if (given.isEmpty() || given.length() > MAX_NUMBER_BYTES) {
+    /** Parses a decimal; empty if Redis rejects it too. */
+    public static Optional<BigDecimal> decimal(Bytes given) throws CommandException {
+        if (given.isEmpty() || given.length() >= REDIS_NUMBER_BYTES) {
             return Optional.empty();
         }
+        BigDecimal number;
         try {
-            BigDecimal number = new BigDecimal(new String(given.toArray(), StandardCharsets.ISO_8859_1));
-            boolean fits = Math.abs((long) number.scale()) <= MAX_NUMBER_BYTES && isInRange(number);
-            return fits ? Optional.of(number) : Optional.empty();
+            number = new BigDecimal(new String(given.toArray(), StandardCharsets.ISO_8859_1));
         } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }
+        if (Math.abs(digits(number)) > REDIS_DIGITS) {
+            return Optional.empty();
+        }
+        if (Math.max(given.length(), Math.abs(number.scale())) > MAX_NUMBER_BYTES || digits(number) > MAX_DIGITS) {
+            throw CommandException.limit(Errors.NOT_A_FLOAT);
+        }
+        return Optional.of(number);
     }
 
-    private static boolean isInRange(BigDecimal number) {
-        return (long) number.precision() - number.scale() <= MAX_DIGITS;
+    private static long digits(BigDecimal number) {
+        return (long) number.precision() - number.scale();
     }
 }

@@ -134,7 +134,7 @@ final class CommandDispatcher {
         try {
             prepared = spec.handler().of(arguments, client);
         } catch (CommandException refused) {
-            if (transaction.isEmpty()) {
+            if (transaction.isEmpty() || refused.isLimit()) {
                 throw refused;
             }
             // As in Redis, invalid arguments are reported when the transaction executes.

@@ -26,7 +26,7 @@ final class Bits {
     /** Returns a copy of a value that is long enough to contain the bit. */
     static byte[] extended(Bytes value, long offset, Keyspace keyspace) throws CommandException {
         if (offset / Byte.SIZE >= keyspace.context().maxValueBytes()) {
-            throw new CommandException(Errors.TOO_LONG);
+            throw CommandException.limit(Errors.TOO_LONG);
         }
         byte[] copy = new byte[Math.max(value.length(), (int) (offset / Byte.SIZE) + 1)];
         value.copyTo(copy, 0);

@@ -71,7 +71,7 @@ final class CopyCommands {
             }
         }
         if (database != keyspace.context().database()) {
-            throw new CommandException("ERR Copying to another database is not allowed: use GET, SELECT and SET");
+            throw CommandException.limit("ERR Copying to another database is not allowed: use GET, SELECT and SET");
         }
         Bytes source = arguments.at(1);
         Bytes destination = arguments.at(2);

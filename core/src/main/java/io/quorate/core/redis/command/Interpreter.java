@@ -21,14 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Runs one {@link Unit} on a {@link Keyspace}. Direct calls, the commands of a transaction and those of a script all
  * reach their implementation through {@link #execute}.
  *
- * <p>As in Redis, an error does not undo the earlier changes of a transaction or script. An exceeded {@link Budget} does:
- * the caller must then discard the keyspace.
+ * <p>As in Redis, an error does not undo the earlier changes of a transaction or script. Any limit that Redis does not have
+ * does: it stops the {@link Budget}, and the caller must then discard the keyspace.
  */
 public final class Interpreter {
 
@@ -39,6 +40,13 @@ public final class Interpreter {
     private static final int CALL_WORK = 40;
 
     private static final int BYTES_PER_WORK = 32;
+
+    /** The commands that a script can call in Redis 7.2, but not here. */
+    private static final Set<String> MISSING_IN_SCRIPTS =
+            Set.of(("DUMP FLUSHALL FLUSHDB GEOADD GEODIST GEOHASH GEOPOS GEORADIUS GEORADIUS_RO GEORADIUSBYMEMBER"
+                            + " GEORADIUSBYMEMBER_RO GEOSEARCH GEOSEARCHSTORE INFO LASTSAVE LCS MOVE PFADD PFCOUNT PFMERGE"
+                            + " PUBSUB RANDOMKEY RESTORE SELECT SORT SORT_RO SWAPDB")
+                    .split(" "));
 
     /**
      * What a request may reach.
@@ -56,6 +64,9 @@ public final class Interpreter {
     private final Keyspace keyspace;
     private final Scope scope;
     private final int database;
+
+    /** Whether a transaction or script runs, so that a command may not be the unit's first. */
+    private boolean isCompound;
 
     public Interpreter(Keyspace keyspace, Scope scope) {
         this.keyspace = keyspace;
@@ -89,6 +100,7 @@ public final class Interpreter {
                 return new Reply.NullArray();
             }
         }
+        isCompound = true;
         List<Reply> replies = new ArrayList<>(unit.commands().size());
         for (Arguments command : unit.commands()) {
             if (keyspace.touchedBytes() > Budget.MAX_WORK * BYTES_PER_WORK) {
@@ -129,15 +141,11 @@ public final class Interpreter {
             spec.checkKeys(command, database);
             ScriptEngine.Program program =
                     spec.family() == CommandFamily.SCRIPT ? scope.programs().get(command.at(1)) : null;
-            if (program == null) {
-                return spec.handler().run(command, keyspace);
-            }
-            int firstArgument = 3 + ScriptCalls.keyCount(command);
-            return program.run(
-                    command.argv().subList(3, firstArgument),
-                    command.from(firstArgument),
-                    new ScriptHost(spec.mayWrite()));
+            return program == null ? spec.handler().run(command, keyspace) : script(program, command, spec.mayWrite());
         } catch (CommandException rejected) {
+            if (rejected.isLimit() && isCompound) {
+                keyspace.budget().stop(rejected.reply().text());
+            }
             return rejected.reply();
         } catch (PageUnavailable unavailable) {
             // The result is discarded. A script continues, so that its other misses are found in the same round.
@@ -145,10 +153,23 @@ public final class Interpreter {
         }
     }
 
+    /** A script may probe for a command with {@code pcall}, so a missing one discards the changes only if the script fails. */
+    private Reply script(ScriptEngine.Program program, Arguments command, boolean mayWrite) throws CommandException {
+        isCompound = true;
+        int firstArgument = 3 + ScriptCalls.keyCount(command);
+        ScriptHost host = new ScriptHost(mayWrite);
+        Reply reply = program.run(command.argv().subList(3, firstArgument), command.from(firstArgument), host);
+        if (host.lacksCommand && reply instanceof Reply.ErrorReply(String text)) {
+            keyspace.budget().stop(text);
+        }
+        return reply;
+    }
+
     /** Checks a script's commands, which no gateway has seen. */
     private final class ScriptHost implements ScriptEngine.Host {
 
         private boolean mayWrite;
+        private boolean lacksCommand;
 
         ScriptHost(boolean mayWrite) {
             this.mayWrite = mayWrite;
@@ -162,11 +183,16 @@ public final class Interpreter {
                     .map(spec -> rejection(spec, command)
                             .<Reply>map(Errors::failure)
                             .orElseGet(() -> execute(spec, command)))
-                    .orElseGet(() -> Errors.failure("ERR Unknown Redis command called from script"));
+                    .orElseGet(() -> unknown(command));
             long bytes =
                     keyspace.touchedBytes() - touchedBefore + Unit.of(command).bytes();
             budget().charge((long) CALL_WORK * Math.ceilDiv(argv.size(), 3) + bytes / BYTES_PER_WORK);
             return reply;
+        }
+
+        private Reply unknown(Arguments command) {
+            lacksCommand |= MISSING_IN_SCRIPTS.contains(command.keyword(0));
+            return Errors.failure("ERR Unknown Redis command called from script");
         }
 
         private Optional<String> rejection(CommandSpec<LeaderCommand> spec, Arguments command) {
@@ -179,8 +205,11 @@ public final class Interpreter {
             if (spec.mayWrite() && !mayWrite) {
                 return Optional.of("ERR Write commands are not allowed from read-only scripts.");
             }
-            boolean isLocal = database > 0 || spec.keys(command).stream().allMatch(scope.isInPartition());
-            return isLocal ? Optional.empty() : Optional.of(Errors.CROSS_SLOT);
+            if (database == 0 && !spec.keys(command).stream().allMatch(scope.isInPartition())) {
+                budget().stop(Errors.CROSS_SLOT);
+                return Optional.of(Errors.CROSS_SLOT);
+            }
+            return Optional.empty();
         }
 
         @Override

@@ -45,7 +45,7 @@ public final class KeylessCommands {
     private static CommandSpec<LeaderCommand> publish(String name, boolean isShard, String summary) {
         LeaderCommand publish = (arguments, keyspace) -> {
             if (arguments.at(1).length() > Limits.MAX_KEY_BYTES) {
-                throw new CommandException("ERR the channel name is longer than " + Limits.MAX_KEY_BYTES + " bytes");
+                throw CommandException.limit("ERR the channel name is longer than " + Limits.MAX_KEY_BYTES + " bytes");
             }
             return new Reply.Int(keyspace.publish(
                     arguments.at(1), Values.parse(arguments.at(2), keyspace).bytes(), isShard));

@@ -87,7 +87,7 @@ public final class ListingCalls {
     private static Optional<Bytes> addPage(List<Reply.Bulk> found, Glob glob, Bytes from, int limit, Keyspace keyspace)
             throws CommandException {
         if (keyspace.context().database() == 0) {
-            throw new CommandException("ERR a script cannot list the keys of database 0, which spans all partitions;"
+            throw CommandException.limit("ERR a script cannot list the keys of database 0, which spans all partitions;"
                     + " select a database from 1 to " + (Databases.COUNT - 1));
         }
         Keyspace.Page page = keyspace.page(glob.prefix(), from, limit);

@@ -109,7 +109,7 @@ final class StringCommands {
             throws CommandException {
         Bytes old = Values.bytes(keyspace, key);
         if (offset > keyspace.context().maxValueBytes() - part.length()) {
-            throw new CommandException(Errors.TOO_LONG);
+            throw CommandException.limit(Errors.TOO_LONG);
         }
         byte[] joined = new byte[Math.max(old.length(), (int) offset + part.length())];
         old.copyTo(joined, 0);

@@ -98,7 +98,7 @@ final class ConsumerGroup {
 
     static void checkName(Bytes name) throws CommandException {
         if (name.length() > MAX_NAME_BYTES) {
-            throw new CommandException(
+            throw CommandException.limit(
                     "ERR the name of a consumer or group is longer than " + MAX_NAME_BYTES + " bytes");
         }
     }

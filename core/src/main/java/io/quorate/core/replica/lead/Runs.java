@@ -324,16 +324,18 @@ final class Runs {
             batch.revealRevisions();
         }
         context.scripts.charge(interpreter.work());
-        boolean isExceeded = keyspace.budget().isExceeded();
+
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
         if (!run.view.hasMisses() && mustWait(run, keyspace)) {
             return;
         }
-        if (isExceeded && (run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1) || !run.view.hasMisses())) {
+        boolean isSpent = keyspace.budget().isSpent();
+        if ((isSpent && run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1))
+                || (keyspace.budget().isExceeded() && !run.view.hasMisses())) {
             context.redis.budgetExceeded();
             log.add(keyspace.budget().failure());
         } else if (run.view.hasMisses()) {
-            run.exceededRounds += isExceeded ? 1 : 0;
+            run.exceededRounds += isSpent ? 1 : 0;
         } else if (hasMissedPage) {
             log.add(PAGE_LOST);
         } else if (context.diskIsLow() && keyspace.storesValues()) {
