@@ -68,7 +68,7 @@ class ContractIT {
                 ContractClient client = new ContractClient(cluster)) {
             await("the worker notices").atMost(LIMIT).until(() -> put(client, "k") == 507);
             assertThat(client.send("w1", "POST", "/kv/k?add=1").status()).isEqualTo(507);
-            assertThat(client.send("w1", "PATCH", "/kv/k?ttl=1s").status()).isEqualTo(507);
+            assertThat(client.send("w1", "PATCH", "/kv/k?ttl=1s").status()).isEqualTo(404);
             assertThat(client.sendJson("w1", "POST", "/replicate/k", "{\"value\":1}")
                             .status())
                     .isEqualTo(507);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param step the distance between keys
  * @param destination the index of the only key that a write command changes, or 0 if it may change all
  * @param movableKeys finds the keys if their positions depend on the arguments; it never throws
+ * @param spaceUse for a script, that of the commands that it calls applies
  * @param summary the text for COMMAND DOCS
  */
 public record CommandSpec<H>(
@@ -32,6 +33,7 @@ public record CommandSpec<H>(
         int step,
         int destination,
         Optional<Function<Arguments, List<Bytes>>> movableKeys,
+        SpaceUse spaceUse,
         String summary,
         H handler) {
 
@@ -62,17 +64,45 @@ public record CommandSpec<H>(
             int step,
             String summary,
             H handler) {
-        this(name, arity, family, flags, firstKey, lastKey, step, 0, Optional.empty(), summary, handler);
+        this(
+                name,
+                arity,
+                family,
+                flags,
+                firstKey,
+                lastKey,
+                step,
+                0,
+                Optional.empty(),
+                flags.contains(WRITE) ? SpaceUse.ADDS : SpaceUse.NONE,
+                summary,
+                handler);
     }
 
     public CommandSpec<H> withDestination(int index) {
         return new CommandSpec<>(
-                name, arity, family, flags, firstKey, lastKey, step, index, movableKeys, summary, handler);
+                name, arity, family, flags, firstKey, lastKey, step, index, movableKeys, spaceUse, summary, handler);
     }
 
     public CommandSpec<H> withKeys(int first, int last, int distance) {
         return new CommandSpec<>(
-                name, arity, family, flags, first, last, distance, destination, movableKeys, summary, handler);
+                name,
+                arity,
+                family,
+                flags,
+                first,
+                last,
+                distance,
+                destination,
+                movableKeys,
+                spaceUse,
+                summary,
+                handler);
+    }
+
+    public CommandSpec<H> with(SpaceUse use) {
+        return new CommandSpec<>(
+                name, arity, family, flags, firstKey, lastKey, step, destination, movableKeys, use, summary, handler);
     }
 
     public CommandSpec<H> withFlags(String... others) {
@@ -86,6 +116,7 @@ public record CommandSpec<H>(
                 step,
                 destination,
                 movableKeys,
+                spaceUse,
                 summary,
                 handler);
     }
@@ -95,7 +126,18 @@ public record CommandSpec<H>(
         List<String> more =
                 Stream.concat(flags.stream(), Stream.of(MOVABLE_KEYS)).toList();
         return new CommandSpec<>(
-                name, arity, family, more, firstKey, lastKey, step, destination, Optional.of(finder), summary, handler);
+                name,
+                arity,
+                family,
+                more,
+                firstKey,
+                lastKey,
+                step,
+                destination,
+                Optional.of(finder),
+                spaceUse,
+                summary,
+                handler);
     }
 
     /** Declares that the argument at an index is a number of keys, which follow it. An invalid number declares none. */
@@ -114,7 +156,18 @@ public record CommandSpec<H>(
 
     public <T> CommandSpec<T> withHandler(T other) {
         return new CommandSpec<>(
-                name, arity, family, flags, firstKey, lastKey, step, destination, movableKeys, summary, other);
+                name,
+                arity,
+                family,
+                flags,
+                firstKey,
+                lastKey,
+                step,
+                destination,
+                movableKeys,
+                spaceUse,
+                summary,
+                other);
     }
 
     public boolean acceptsArity(int argc) {

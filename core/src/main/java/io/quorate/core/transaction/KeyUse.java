@@ -7,7 +7,7 @@ public record KeyUse(Bytes key, Access access, Need need) {
     /** Each includes the earlier ones. Their order is part of the formats. */
     public enum Access {
         READ,
-        /** Allowed on a full disk. */
+        /** Removes the key or some of its elements, or changes its TTL. Allowed on a full disk. */
         DELETE,
         WRITE
     }

@@ -55,6 +55,7 @@ public final class TransactionPlan {
             plan.add(
                     switch (command) {
                         case Command.Get _ -> new KeyUse(command.key(), Access.READ, Need.VALUE);
+                        case Command.Retime _ -> new KeyUse(command.key(), Access.DELETE, Need.VALUE);
                         case Command.Delete _ -> new KeyUse(command.key(), Access.DELETE, Need.VERSION);
                         default ->
                             new KeyUse(
@@ -79,8 +80,8 @@ public final class TransactionPlan {
                 Need need = spec.name().equals("MSET") && !mayNotify
                         ? Need.NOTHING
                         : LeaderCommands.isBlind(command) ? Need.VERSION : Need.VALUE;
-                boolean deletes = spec.name().equals("DEL") || spec.name().equals("UNLINK");
-                Access access = !spec.mayWrite() ? Access.READ : deletes ? Access.DELETE : Access.WRITE;
+                boolean mayAdd = spec.spaceUse().mayAdd() || spec.family() == CommandFamily.SCRIPT;
+                Access access = !spec.mayWrite() ? Access.READ : mayAdd ? Access.WRITE : Access.DELETE;
                 spec.keys(command).forEach(key -> plan.add(new KeyUse(key, access, need)));
                 plan.needsLocks |= spec.family().usesCollections();
                 plan.hasScript |= spec.family() == CommandFamily.SCRIPT;

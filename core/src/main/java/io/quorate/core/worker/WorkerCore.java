@@ -22,6 +22,7 @@ import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.replica.state.Recovery;
@@ -342,11 +343,10 @@ public final class WorkerCore {
     /**
      * Records the state of the disk.
      *
-     * @param low space is low, so client writes that add data are rejected
      * @param logFull the shared log is too long, so client writes are rejected until it is truncated
      */
-    public void disk(boolean low, boolean logFull) {
-        context.disk(low, logFull);
+    public void disk(DiskSpace space, boolean logFull) {
+        context.disk(space, logFull);
     }
 
     /** Whether the disk backlog is so large that appends from other leaders are dropped. */

@@ -12,6 +12,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Recovery;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ class RolledBackDiskTest {
 
         assertThat(order(new Directive.Fence(0, 2, 0))).noneMatch(Effect.ReplyToController.class::isInstance);
         order(new Directive.Create(1, 1, self));
-        core.disk(false, true);
+        core.disk(DiskSpace.SUFFICIENT, true);
         for (int number = 1; number <= 3; number++) {
             long checkpoint = number;
             iterate(running -> running.checkpoint(NOW));

@@ -17,6 +17,7 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.replica.state.DiskSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -236,7 +237,7 @@ class RunsTest {
     @Test
     void aFullDiskRejectsValuesButNotDeletes() {
         call("SET a 1");
-        cluster.worker("w1").act(core -> core.disk(true, false));
+        cluster.worker("w1").act(core -> core.disk(DiskSpace.LOW, false));
         assertThat(call("SET b 1", "DEL a"))
                 .satisfiesExactly(
                         full -> assertThat(full).startsWith("MISCONF"),

@@ -201,7 +201,7 @@ public enum Setting {
     DISK_RESERVE(
             new Size(0, 1L << 50),
             "256MiB",
-            "Free disk space below which a worker rejects new values. Deletes are still accepted.",
+            "Free disk space below which a worker rejects new data. Deletes and the consumers of queues still work.",
             WORKER,
             CLUSTER),
     MAX_VALUE_BYTES(

@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.replica.state.DiskSpace;
 
 /** A worker's periodic checks of free disk space and log size. */
 final class SimulatedMaintenance {
@@ -53,6 +54,6 @@ final class SimulatedMaintenance {
         boolean low = diskIsFull || (diskWasFull && cluster.hasBug(InjectedBug.FULL_FOR_GOOD));
         boolean logIsFull = worker.disk().logRecords() > MAX_RECORDS;
         isLogFull = logIsFull;
-        worker.submit(core -> core.disk(low, logIsFull));
+        worker.submit(core -> core.disk(low ? DiskSpace.LOW : DiskSpace.SUFFICIENT, logIsFull));
     }
 }

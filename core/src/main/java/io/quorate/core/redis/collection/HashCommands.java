@@ -15,6 +15,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Numbers;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ public final class HashCommands {
                     return Reply.OK;
                 }),
                 HASH.writes("HSETNX", 4, "Sets a field that does not exist.", HashCommands::setIfAbsent),
-                HASH.writes("HDEL", -3, "Deletes fields of a hash.", Elements.remove(CollectionType.HASH, "hdel")),
+                HASH.writes("HDEL", -3, "Deletes fields of a hash.", Elements.remove(CollectionType.HASH, "hdel"))
+                        .with(SpaceUse.REMOVES),
                 HASH.writes("HINCRBY", 4, "Increments a field by an integer.", HashCommands::add),
                 HASH.writes("HINCRBYFLOAT", 4, "Increments a field by a decimal amount.", HashCommands::addDecimal),
                 HASH.reads(

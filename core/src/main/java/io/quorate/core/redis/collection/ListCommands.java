@@ -14,6 +14,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,30 +30,46 @@ public final class ListCommands {
                 LIST.writes("RPUSH", -3, "Appends elements to a list.", push(false, true)),
                 LIST.writes("LPUSHX", -3, "Prepends elements to a list that exists.", push(true, false)),
                 LIST.writes("RPUSHX", -3, "Appends elements to a list that exists.", push(false, false)),
-                LIST.writes("LPOP", -2, "Removes and returns the first elements.", pop(true)),
-                LIST.writes("RPOP", -2, "Removes and returns the last elements.", pop(false)),
+                LIST.writes("LPOP", -2, "Removes and returns the first elements.", pop(true))
+                        .with(SpaceUse.REMOVES),
+                LIST.writes("RPOP", -2, "Removes and returns the last elements.", pop(false))
+                        .with(SpaceUse.REMOVES),
                 LIST.writes("LMPOP", -4, "Pops from the first list that exists.", multiPop(false))
+                        .with(SpaceUse.REMOVES)
                         .withKeys(0, 0, 0)
                         .withCountedKeys(1),
                 LIST.writes("LMOVE", 5, "Moves an element to another list.", move(true, false))
+                        .with(SpaceUse.CONSUMES)
                         .withKeys(1, 2, 1),
                 LIST.writes("RPOPLPUSH", 3, "Moves the last element to the start of a list.", move(false, false))
+                        .with(SpaceUse.CONSUMES)
                         .withKeys(1, 2, 1),
-                blocking("BLPOP", -3, "LPOP", popAny(true)).withKeys(1, -2, 1),
-                blocking("BRPOP", -3, "RPOP", popAny(false)).withKeys(1, -2, 1),
+                blocking("BLPOP", -3, "LPOP", popAny(true))
+                        .with(SpaceUse.REMOVES)
+                        .withKeys(1, -2, 1),
+                blocking("BRPOP", -3, "RPOP", popAny(false))
+                        .with(SpaceUse.REMOVES)
+                        .withKeys(1, -2, 1),
                 blocking("BLMPOP", -5, "LMPOP", multiPop(true))
+                        .with(SpaceUse.REMOVES)
                         .withKeys(0, 0, 0)
                         .withCountedKeys(2),
-                blocking("BLMOVE", 6, "LMOVE", move(true, true)).withKeys(1, 2, 1),
-                blocking("BRPOPLPUSH", 4, "RPOPLPUSH", move(false, true)).withKeys(1, 2, 1),
+                blocking("BLMOVE", 6, "LMOVE", move(true, true))
+                        .with(SpaceUse.CONSUMES)
+                        .withKeys(1, 2, 1),
+                blocking("BRPOPLPUSH", 4, "RPOPLPUSH", move(false, true))
+                        .with(SpaceUse.CONSUMES)
+                        .withKeys(1, 2, 1),
                 LIST.reads("LLEN", 2, "Returns the length of a list.", Elements.length(CollectionType.LIST)),
                 LIST.reads("LINDEX", 3, "Returns the element at an index.", ListCommands::get),
                 LIST.reads("LRANGE", 4, "Returns a range of elements.", ListCommands::range),
                 LIST.writes("LSET", 4, "Replaces the element at an index.", ListCommands::set),
-                LIST.writes("LTRIM", 4, "Removes the elements outside a range.", ListCommands::trim),
+                LIST.writes("LTRIM", 4, "Removes the elements outside a range.", ListCommands::trim)
+                        .with(SpaceUse.REMOVES),
                 LIST.reads("LPOS", -3, "Returns the indexes of an element.", ListSearches::positions),
                 LIST.writes("LINSERT", 5, "Inserts an element next to another.", ListSearches::insert),
-                LIST.writes("LREM", 4, "Removes occurrences of an element.", ListSearches::remove));
+                LIST.writes("LREM", 4, "Removes occurrences of an element.", ListSearches::remove)
+                        .with(SpaceUse.REMOVES));
     }
 
     private static CommandSpec<LeaderCommand> blocking(String name, int arity, String like, LeaderCommand command) {

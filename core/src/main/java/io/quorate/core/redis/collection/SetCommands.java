@@ -16,6 +16,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,9 +39,12 @@ public final class SetCommands {
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
                 SET.writes("SADD", -3, "Adds members to a set.", SetCommands::add),
-                SET.writes("SREM", -3, "Removes members from a set.", Elements.remove(CollectionType.SET, "srem")),
-                SET.writes("SPOP", -2, "Removes and returns random members.", SetCommands::pop),
+                SET.writes("SREM", -3, "Removes members from a set.", Elements.remove(CollectionType.SET, "srem"))
+                        .with(SpaceUse.REMOVES),
+                SET.writes("SPOP", -2, "Removes and returns random members.", SetCommands::pop)
+                        .with(SpaceUse.REMOVES),
                 SET.writes("SMOVE", 4, "Moves a member to another set.", SetCommands::move)
+                        .with(SpaceUse.CONSUMES)
                         .withKeys(1, 2, 1),
                 SET.reads("SCARD", 2, "Counts the members of a set.", Elements.length(CollectionType.SET)),
                 SET.reads(

@@ -10,6 +10,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.redis.collection.StoredSortedSet.Entry;
 import java.util.List;
 import java.util.Locale;
@@ -46,9 +47,12 @@ final class SortedSetRanges {
                         .withDestination(1),
                 ZSET.reads("ZCOUNT", 4, "Counts members by score.", count(By.SCORE)),
                 ZSET.reads("ZLEXCOUNT", 4, "Counts members by name.", count(By.LEX)),
-                ZSET.writes("ZREMRANGEBYRANK", 4, "Removes members by rank.", remove(By.RANK)),
-                ZSET.writes("ZREMRANGEBYSCORE", 4, "Removes members by score.", remove(By.SCORE)),
-                ZSET.writes("ZREMRANGEBYLEX", 4, "Removes members by name.", remove(By.LEX)));
+                ZSET.writes("ZREMRANGEBYRANK", 4, "Removes members by rank.", remove(By.RANK))
+                        .with(SpaceUse.REMOVES),
+                ZSET.writes("ZREMRANGEBYSCORE", 4, "Removes members by score.", remove(By.SCORE))
+                        .with(SpaceUse.REMOVES),
+                ZSET.writes("ZREMRANGEBYLEX", 4, "Removes members by name.", remove(By.LEX))
+                        .with(SpaceUse.REMOVES));
     }
 
     private static LeaderCommand read(By by, boolean isReversed) {

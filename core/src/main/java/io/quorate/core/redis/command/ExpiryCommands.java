@@ -13,6 +13,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,26 +48,29 @@ final class ExpiryCommands {
                 ttl("EXPIRETIME", MILLIS, true, "Returns the expiry of a key as a Unix time in seconds."),
                 ttl("PEXPIRETIME", 1, true, "Returns the expiry of a key as a Unix time in milliseconds."),
                 EXPIRY.writes(
-                        "PERSIST",
-                        2,
-                        "Removes the TTL of a key.",
-                        (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1)))));
+                                "PERSIST",
+                                2,
+                                "Removes the TTL of a key.",
+                                (arguments, keyspace) -> Reply.flag(persist(keyspace, arguments.at(1))))
+                        .with(SpaceUse.NONE));
     }
 
     private static CommandSpec<LeaderCommand> expire(String name, ExpiryOption.Form form, String summary) {
         return EXPIRY.writes(name, -3, summary, (arguments, keyspace) -> {
-            Conditions conditions = conditions(arguments);
-            long now = keyspace.nowMillis();
-            Lifetime lifetime =
-                    ExpiryOption.lifetime(form, ExpiryOption.millis(name, form, arguments.integer(2), now), now);
-            Bytes key = arguments.at(1);
-            boolean applies = keyspace.exists(key)
-                    && conditions.hold(keyspace.expiresMillis(key), lifetime.expiresMillis(now, Optional.empty()));
-            if (applies) {
-                expire(keyspace, key, lifetime);
-            }
-            return Reply.flag(applies);
-        });
+                    Conditions conditions = conditions(arguments);
+                    long now = keyspace.nowMillis();
+                    Lifetime lifetime = ExpiryOption.lifetime(
+                            form, ExpiryOption.millis(name, form, arguments.integer(2), now), now);
+                    Bytes key = arguments.at(1);
+                    boolean applies = keyspace.exists(key)
+                            && conditions.hold(
+                                    keyspace.expiresMillis(key), lifetime.expiresMillis(now, Optional.empty()));
+                    if (applies) {
+                        expire(keyspace, key, lifetime);
+                    }
+                    return Reply.flag(applies);
+                })
+                .with(SpaceUse.NONE);
     }
 
     private static Conditions conditions(Arguments arguments) throws CommandException {

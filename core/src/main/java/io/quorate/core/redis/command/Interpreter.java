@@ -15,6 +15,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
@@ -67,6 +68,8 @@ public final class Interpreter {
 
     /** Whether a transaction or script runs, so that a command may not be the unit's first. */
     private boolean isCompound;
+
+    private SpaceUse spaceUse = SpaceUse.NONE;
 
     public Interpreter(Keyspace keyspace, Scope scope) {
         this.keyspace = keyspace;
@@ -121,6 +124,11 @@ public final class Interpreter {
         return CALL_WORK + Math.max(keyspace.budget().work(), keyspace.touchedBytes() / BYTES_PER_WORK);
     }
 
+    /** What the commands that have run do to the size of the data, whether or not they have found any. */
+    public SpaceUse spaceUse() {
+        return spaceUse;
+    }
+
     private Reply direct(Arguments command) {
         return LeaderCommands.find(command)
                 .or(() -> TransferCommands.find(command))
@@ -139,6 +147,7 @@ public final class Interpreter {
                 throw Errors.notAllowed(spec.name());
             }
             spec.checkKeys(command, database);
+            spaceUse = spaceUse.and(spec.spaceUse());
             ScriptEngine.Program program =
                     spec.family() == CommandFamily.SCRIPT ? scope.programs().get(command.at(1)) : null;
             return program == null ? spec.handler().run(command, keyspace) : script(program, command, spec.mayWrite());

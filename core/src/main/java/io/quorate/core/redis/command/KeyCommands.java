@@ -15,6 +15,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,8 +26,12 @@ final class KeyCommands {
 
     static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                KEY.writes("DEL", -2, "Deletes keys.", KeyCommands::delete).withKeys(1, -1, 1),
-                KEY.writes("UNLINK", -2, "Deletes keys.", KeyCommands::delete).withKeys(1, -1, 1),
+                KEY.writes("DEL", -2, "Deletes keys.", KeyCommands::delete)
+                        .with(SpaceUse.NONE)
+                        .withKeys(1, -1, 1),
+                KEY.writes("UNLINK", -2, "Deletes keys.", KeyCommands::delete)
+                        .with(SpaceUse.NONE)
+                        .withKeys(1, -1, 1),
                 KEY.reads("EXISTS", -2, "Counts the keys that exist.", KeyCommands::count)
                         .withKeys(1, -1, 1),
                 KEY.reads("TOUCH", -2, "Counts the keys that exist.", KeyCommands::count)

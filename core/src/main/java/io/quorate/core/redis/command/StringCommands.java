@@ -10,6 +10,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +29,10 @@ final class StringCommands {
                 STRING.reads("MGET", -2, "Returns the values of keys.", StringCommands::getAll)
                         .withKeys(1, -1, 1),
                 STRING.reads("STRLEN", 2, "Returns the length of a value.", StringCommands::length),
-                STRING.writes("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel),
-                STRING.writes("GETEX", -2, "Returns a value and changes its TTL.", StringCommands::getEx),
+                STRING.writes("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel)
+                        .with(SpaceUse.NONE),
+                STRING.writes("GETEX", -2, "Returns a value and changes its TTL.", StringCommands::getEx)
+                        .with(SpaceUse.NONE),
                 STRING.writes("APPEND", 3, "Appends to a value.", StringCommands::append),
                 STRING.reads("GETRANGE", 4, "Returns a substring of a value.", StringCommands::getRange),
                 STRING.reads("SUBSTR", 4, "Returns a substring of a value.", StringCommands::getRange),

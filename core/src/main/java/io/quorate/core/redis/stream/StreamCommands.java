@@ -10,6 +10,7 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
 import java.util.List;
 
 /** The table of the commands on streams, and the commands that concern only their entries. */
@@ -20,8 +21,10 @@ public final class StreamCommands {
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
                 STREAM.writes("XADD", -5, "Appends an entry to a stream.", StreamCommands::add),
-                STREAM.writes("XTRIM", -4, "Removes the oldest entries of a stream.", StreamCommands::trim),
-                STREAM.writes("XDEL", -3, "Removes entries from a stream.", StreamCommands::delete),
+                STREAM.writes("XTRIM", -4, "Removes the oldest entries of a stream.", StreamCommands::trim)
+                        .with(SpaceUse.REMOVES),
+                STREAM.writes("XDEL", -3, "Removes entries from a stream.", StreamCommands::delete)
+                        .with(SpaceUse.REMOVES),
                 STREAM.writes("XSETID", -3, "Sets the last ID and the counters of a stream.", StreamCommands::reset),
                 STREAM.reads("XLEN", 2, "Returns the number of entries in a stream.", StreamCommands::length),
                 STREAM.reads("XRANGE", -4, "Returns the entries in a range of IDs.", range(false)),
@@ -31,15 +34,20 @@ public final class StreamCommands {
                         .withFlags(CommandSpec.READONLY, CommandSpec.BLOCKING)
                         .withMovableKeys(ReadRequest::keysOf),
                 STREAM.writes("XREADGROUP", -7, "Delivers entries to a consumer of a group.", ReadCommands::read)
+                        .with(SpaceUse.CONSUMES)
                         .withKeys(0, 0, 0)
                         .withFlags(CommandSpec.WRITE, CommandSpec.BLOCKING)
                         .withMovableKeys(ReadRequest::keysOf),
                 STREAM.writes("XGROUP", -2, "Manages the consumer groups of a stream.", GroupCommands::run)
+                        .with(SpaceUse.CONSUMES)
                         .withKeys(2, 2, 1),
-                STREAM.writes("XACK", -4, "Acknowledges pending entries.", PendingCommands::acknowledge),
+                STREAM.writes("XACK", -4, "Acknowledges pending entries.", PendingCommands::acknowledge)
+                        .with(SpaceUse.REMOVES),
                 STREAM.reads("XPENDING", -3, "Returns the pending entries of a group.", PendingCommands::pending),
-                STREAM.writes("XCLAIM", -6, "Assigns pending entries to a consumer.", Claim::claim),
-                STREAM.writes("XAUTOCLAIM", -6, "Assigns idle pending entries to a consumer.", Claim::autoClaim),
+                STREAM.writes("XCLAIM", -6, "Assigns pending entries to a consumer.", Claim::claim)
+                        .with(SpaceUse.CONSUMES),
+                STREAM.writes("XAUTOCLAIM", -6, "Assigns idle pending entries to a consumer.", Claim::autoClaim)
+                        .with(SpaceUse.CONSUMES),
                 STREAM.reads("XINFO", -2, "Describes a stream, its groups or their consumers.", InfoCommands::run)
                         .withKeys(2, 2, 1));
     }

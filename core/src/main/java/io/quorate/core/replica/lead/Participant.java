@@ -15,6 +15,7 @@ import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
@@ -178,7 +179,7 @@ final class Participant {
     /** Returns whether the intent can be logged now. If not, the request has been answered or queued. */
     private boolean admit(Call call, TransactionRequest.Prepare request, Claim claim) {
         boolean addsData = request.keys().stream().anyMatch(use -> use.access() == KeyUse.Access.WRITE);
-        Optional<Outcome.NotApplied> rejection = addsData && context.diskIsLow()
+        Optional<Outcome.NotApplied> rejection = addsData && context.diskSpace() != DiskSpace.SUFFICIENT
                 ? Optional.of(limits.diskFull())
                 : limits.backpressure(call.deadlineNanos(), addsData);
         if (rejection.isPresent()) {

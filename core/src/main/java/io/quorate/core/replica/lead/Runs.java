@@ -338,7 +338,7 @@ final class Runs {
             run.exceededRounds += isSpent ? 1 : 0;
         } else if (hasMissedPage) {
             log.add(PAGE_LOST);
-        } else if (context.diskIsLow() && keyspace.storesValues()) {
+        } else if (!context.diskSpace().admits(interpreter.spaceUse()) && keyspace.storesValues()) {
             log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
         } else if (request.attempt().isPresent()) {
             log.add(reply, keyspace, run.view);

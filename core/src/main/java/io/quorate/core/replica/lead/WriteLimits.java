@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
@@ -29,11 +30,11 @@ final class WriteLimits {
 
     /** Returns the rejection, or empty if the write is admitted. */
     Optional<Outcome> rejection(WriteRequest request, long deadlineNanos) {
-        boolean addsData = (context.diskIsLow() || context.memoryIsLow()) && !addsNoData(request);
-        if (addsData && context.diskIsLow()) {
+        if (context.diskSpace() != DiskSpace.SUFFICIENT && !addsNoData(request, true)) {
             return Optional.of(diskFull());
         }
-        Optional<Outcome.NotApplied> busy = backpressure(deadlineNanos, addsData);
+        Optional<Outcome.NotApplied> busy =
+                backpressure(deadlineNanos, context.memoryIsLow() && !addsNoData(request, false));
         return busy.isPresent() ? Optional.of(busy.get()) : responder.rejection(request);
     }
 
@@ -71,11 +72,15 @@ final class WriteLimits {
                 : Optional.empty();
     }
 
-    /** An idempotent write that reads does add data, because its results are recorded. */
-    private static boolean addsNoData(WriteRequest request) {
+    /**
+     * An idempotent write that reads does add data, because its results are recorded. A new TTL takes no further room on
+     * disk, but brings the value into memory.
+     */
+    private static boolean addsNoData(WriteRequest request, boolean onDisk) {
         return WriteRequest.isOfWholePartition(request.command())
                 || request.commands().stream()
                         .allMatch(command -> command instanceof Command.Delete
+                                || (command instanceof Command.Retime && onDisk)
                                 || (command instanceof Command.Get
                                         && request.name().isEmpty()));
     }

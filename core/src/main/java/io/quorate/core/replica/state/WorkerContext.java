@@ -107,7 +107,7 @@ public final class WorkerContext {
     private long lastTransfer;
     private long transferBytes;
     private long retainedBytes;
-    private boolean diskLow;
+    private DiskSpace diskSpace = DiskSpace.SUFFICIENT;
     private boolean logFull;
     private MemoryHeadroom headroom = MemoryHeadroom.SUFFICIENT;
     private int level = FeatureLevel.FIRST;
@@ -245,14 +245,13 @@ public final class WorkerContext {
         return ++lastTransfer;
     }
 
-    public void disk(boolean low, boolean full) {
-        diskLow = low;
-        logFull = full;
+    public void disk(DiskSpace space, boolean isLogFull) {
+        diskSpace = space;
+        logFull = isLogFull;
     }
 
-    /** Whether the disk has so little space left that no client may add data. */
-    public boolean diskIsLow() {
-        return diskLow;
+    public DiskSpace diskSpace() {
+        return diskSpace;
     }
 
     /** Whether the shared log or the disk backlog is too large to accept client writes. */

@@ -52,6 +52,7 @@ final class ScriptCommands {
                 0,
                 0,
                 spec.movableKeys(),
+                spec.spaceUse(),
                 summary,
                 (arguments, client) -> {
                     ScriptCalls.keyCount(arguments);

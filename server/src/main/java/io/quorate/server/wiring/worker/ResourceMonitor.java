@@ -4,6 +4,7 @@ import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.message.PartitionReport;
+import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.worker.ReplicaTotals;
 import io.quorate.server.config.Setting;
 import io.quorate.server.log.SegmentInfo;
@@ -33,6 +34,7 @@ final class ResourceMonitor {
     private final WorkerOptions options;
     private final WorkerHealth health;
     private final SteadyClock clock = new SteadyClock();
+    private final DiskReserve reserve;
     private long timer = -1;
     private ReplicaTotals totals = ReplicaTotals.NONE;
     private long countedEffects = -1;
@@ -48,6 +50,7 @@ final class ResourceMonitor {
         this.disk = disk;
         this.options = options;
         this.health = health;
+        this.reserve = new DiskReserve(options.settings().bytes(Setting.DISK_RESERVE));
     }
 
     /** @param afterCheck runs after each periodic check */
@@ -94,18 +97,15 @@ final class ResourceMonitor {
 
     private void checkDisk() {
         freeBytes = disk.log().freeBytes();
-        // Hysteresis: writes in flight while leadership moves could use up the freed space again.
-        long reserve = health.diskLow()
-                ? options.settings().bytes(Setting.DISK_RESERVE) / 8 * 9
-                : options.settings().bytes(Setting.DISK_RESERVE);
-        boolean low = freeBytes >= 0 && freeBytes < reserve;
+        DiskSpace space = reserve.update(freeBytes);
+        boolean low = space != DiskSpace.SUFFICIENT;
         if (low != health.diskLow()) {
             logDiskState(low);
         }
         health.updateDiskLow(low);
         boolean full =
                 !disk.log().hasCapacity() || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES);
-        loop.input(core -> core.disk(low, full));
+        loop.input(core -> core.disk(space, full));
     }
 
     private void logDiskState(boolean low) {
