@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The pages of one collection that a command has read or changed, by number. A number is never used twice. */
 final class PageBuffer {
 
+    /** Copying a smaller page costs no more than the argument that causes it. */
+    private static final int LARGE_PAGE_BYTES = 4 << 10;
+
     private final CollectionType type;
     private final PageSource source;
     private final Map<Long, Page> pages = new LinkedHashMap<>(4);
@@ -67,6 +70,16 @@ final class PageBuffer {
 
     PageUnavailable unavailable() {
         return new PageUnavailable(source.isOverLimit());
+    }
+
+    /** Call it before deriving a changed page from this one. */
+    void admitCopy(Page page) {
+        if (page.bytes() > LARGE_PAGE_BYTES) {
+            source.countCopied(page.bytes());
+            if (source.isOverLimit()) {
+                throw unavailable();
+            }
+        }
     }
 
     long add(Page page) {

@@ -17,6 +17,9 @@ public interface PageSource {
     /** Counts the bytes of a page that is about to be created. */
     default void countNew(int bytes) {}
 
+    /** Counts the bytes of a large page that is about to be copied for a change. */
+    default void countCopied(int bytes) {}
+
     /** Whether the caller has read or created too much. */
     default boolean isOverLimit() {
         return false;

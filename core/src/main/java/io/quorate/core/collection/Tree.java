@@ -187,6 +187,7 @@ public final class Tree {
 
     /** Returns the changed page, which its parent splits if necessary. */
     private Page edit(Page page, long position, Edit edit) {
+        pages.admitCopy(page);
         int index = edit.key != null ? page.search(edit.key) : page.isLeaf() ? (int) position : page.childAt(position);
         edit.isFirst &= index == 0;
         if (page.isLeaf()) {
@@ -321,6 +322,7 @@ public final class Tree {
     }
 
     private Page cut(Page page, long from, long to) {
+        pages.admitCopy(page);
         if (page.isLeaf()) {
             return page.splice((int) Math.max(0, from), (int) Math.min(to, page.entries()), List.of());
         }

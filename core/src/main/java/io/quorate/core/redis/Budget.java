@@ -18,6 +18,12 @@ public final class Budget {
     /** The values that a unit reads, and the size of its reply. */
     public static final long MAX_READ_BYTES = 16L << 20;
 
+    /** The values and pages that a unit's commands look at, counted each time. */
+    public static final long MAX_TOUCHED_BYTES = 96_000_000;
+
+    /** The pages with large elements that a unit copies in order to change them, counted each time. */
+    static final long MAX_COPIED_BYTES = 128L << 20;
+
     /** The elements of collections that a unit's commands return or combine. */
     public static final int MAX_ELEMENTS = 250_000;
 

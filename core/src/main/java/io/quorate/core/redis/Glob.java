@@ -1,15 +1,47 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A Redis glob pattern: {@code *} matches any bytes, {@code ?} one byte, and {@code [abc]}, {@code [a-z]} and {@code
- * [^a]} one byte of a class. A backslash escapes the next byte.
+ * [^a]} one byte of a class. A backslash escapes the next byte. Not thread-safe.
  *
- * <p>Matching takes O(pattern length × key length) time, because it backtracks only to the last {@code *}.
+ * <p>Each element of the pattern is parsed once, when a key first reaches it. Matching backtracks only to the last {@code
+ * *}, so it takes at most key length × min(key length, pattern length) steps, however long the classes are.
  */
-public record Glob(Bytes pattern) {
+public final class Glob {
     private static final int NONE = -1;
+    private static final int BYTE_VALUES = 256;
+
+    /** An element is the set of bytes that it matches. This one stands for any number of asterisks. */
+    private static final BitSet STAR = new BitSet();
+
+    private static final BitSet ANY = range(0, BYTE_VALUES - 1);
+    private static final List<BitSet> LITERALS = IntStream.range(0, BYTE_VALUES)
+            .mapToObj(value -> range(value, value))
+            .toList();
+
+    private final Bytes pattern;
+    private final List<BitSet> elements = new ArrayList<>();
+    private int parsedBytes;
+
+    public Glob(Bytes pattern) {
+        this.pattern = pattern;
+    }
+
+    private static BitSet range(int first, int last) {
+        BitSet bytes = new BitSet(BYTE_VALUES);
+        bytes.set(first, last + 1);
+        return bytes;
+    }
+
+    public Bytes pattern() {
+        return pattern;
+    }
 
     /** Returns the literal prefix shared by all matching keys. */
     public Bytes prefix() {
@@ -22,67 +54,85 @@ public record Glob(Bytes pattern) {
 
     public boolean matches(Bytes key) {
         int at = 0;
-        int in = 0;
+        int index = 0;
         int star = NONE;
         int starAt = 0;
         while (at < key.length()) {
-            int after = in < pattern.length() ? step(key.at(at), in) : NONE;
-            if (in < pattern.length() && pattern.at(in) == '*') {
-                star = in++;
+            if (isStar(index)) {
+                star = index++;
                 starAt = at;
-            } else if (after != NONE) {
-                in = after;
+                if (!has(index)) {
+                    return true;
+                }
+            } else if (has(index) && elements.get(index).get(Byte.toUnsignedInt(key.at(at)))) {
+                index++;
                 at++;
             } else if (star != NONE) {
-                in = star + 1;
+                index = star + 1;
                 at = ++starAt;
             } else {
                 return false;
             }
         }
-        while (in < pattern.length() && pattern.at(in) == '*') {
-            in++;
-        }
-        return in == pattern.length();
+        return !has(isStar(index) ? index + 1 : index);
     }
 
-    /** Returns the index after the pattern element if the byte matches it, otherwise {@link #NONE}. */
-    private int step(byte found, int in) {
-        return switch (pattern.at(in)) {
-            case '?' -> in + 1;
-            case '[' -> oneOf(found, in + 1);
-            case '\\' -> {
-                int escaped = Math.min(in + 1, pattern.length() - 1);
-                yield pattern.at(escaped) == found ? escaped + 1 : NONE;
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isStar(int index) {
+        return has(index) && elements.get(index) == STAR;
+    }
+
+    /** Whether the pattern has an element at this index, which is at most one past those that were parsed. */
+    private boolean has(int index) {
+        if (index == elements.size() && remaining() > 0) {
+            elements.add(parseElement());
+        }
+        return index < elements.size();
+    }
+
+    private BitSet parseElement() {
+        int first = next();
+        return switch (first) {
+            case '*' -> {
+                while (skip('*')) {}
+                yield STAR;
             }
-            default -> pattern.at(in) == found ? in + 1 : NONE;
+            case '?' -> ANY;
+            case '[' -> parseClass();
+            default -> LITERALS.get(first == '\\' && remaining() > 0 ? next() : first);
         };
     }
 
-    private int oneOf(byte found, int from) {
-        int in = from;
-        boolean inverted = in < pattern.length() && pattern.at(in) == '^';
-        in += inverted ? 1 : 0;
-        boolean matches = false;
-        while (in < pattern.length() && pattern.at(in) != ']') {
-            if (pattern.at(in) == '\\' && in + 1 < pattern.length()) {
-                in++;
-                matches |= pattern.at(in) == found;
-            } else if (in + 2 < pattern.length() && pattern.at(in + 1) == '-') {
-                matches |= isBetween(found, pattern.at(in), pattern.at(in + 2));
-                in += 2;
+    /** As in Redis, the end of the pattern also ends a class. */
+    private BitSet parseClass() {
+        BitSet bytes = new BitSet(BYTE_VALUES);
+        boolean isInverted = skip('^');
+        while (remaining() > 0 && !skip(']')) {
+            int first = next();
+            if (first == '\\' && remaining() > 0) {
+                bytes.set(next());
             } else {
-                matches |= pattern.at(in) == found;
+                int last = remaining() > 1 && skip('-') ? next() : first;
+                bytes.set(Math.min(first, last), Math.max(first, last) + 1);
             }
-            in++;
         }
-        return matches != inverted ? Math.min(in + 1, pattern.length()) : NONE;
+        if (isInverted) {
+            bytes.flip(0, BYTE_VALUES);
+        }
+        return bytes;
     }
 
-    private static boolean isBetween(byte found, byte one, byte other) {
-        int value = Byte.toUnsignedInt(found);
-        int least = Math.min(Byte.toUnsignedInt(one), Byte.toUnsignedInt(other));
-        int max = Math.max(Byte.toUnsignedInt(one), Byte.toUnsignedInt(other));
-        return value >= least && value <= max;
+    private int remaining() {
+        return pattern.length() - parsedBytes;
+    }
+
+    private int next() {
+        return Byte.toUnsignedInt(pattern.at(parsedBytes++));
+    }
+
+    private boolean skip(char expected) {
+        boolean isNext = remaining() > 0 && pattern.at(parsedBytes) == expected;
+        parsedBytes += isNext ? 1 : 0;
+        return isNext;
     }
 }

@@ -106,6 +106,12 @@ public final class Keyspace {
         if (value.isPresent() && !value.get().contentType().equals(type.contentType())) {
             throw Errors.wrongType();
         }
+        // Opening copies the root, and a command can name one key thousands of times.
+        if (touchedBytes > Budget.MAX_TOUCHED_BYTES) {
+            budget.exceed(
+                    "a command, transaction or script can process at most " + Budget.MAX_TOUCHED_BYTES + " bytes");
+            throw new CommandException(budget.failure().text());
+        }
         return value.map(stored -> StoredCollection.open(stored, collectionPages));
     }
 

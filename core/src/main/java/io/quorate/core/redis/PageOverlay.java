@@ -30,6 +30,7 @@ public final class PageOverlay implements PageSource {
     private long touchedBytes;
     private long changedBytes;
     private long newBytes;
+    private long copiedBytes;
     private boolean hasMissed;
 
     PageOverlay(PartitionView partition, Budget budget) {
@@ -71,6 +72,19 @@ public final class PageOverlay implements PageSource {
         if (newBytes > 2 * Budget.MAX_CHANGED_BYTES) {
             budget.exceedChanges(true);
         }
+    }
+
+    @Override
+    public void countCopied(int bytes) {
+        copiedBytes += bytes;
+        if (copiedBytes > Budget.MAX_COPIED_BYTES) {
+            budget.exceed("a command, transaction or script can rewrite at most " + Budget.MAX_COPIED_BYTES
+                    + " bytes of large elements: change fewer elements at a time");
+        }
+    }
+
+    public long copiedBytes() {
+        return copiedBytes;
     }
 
     @Override

@@ -364,7 +364,8 @@ public final class WorkerCore {
             replica.corruptionRepair().poll();
         }
         gateway.tick();
-        context.scripts.tick();
+        context.shortRuns.tick();
+        context.longRuns.tick();
     }
 
     /** Returns the monotonic time by which {@link #tick} must be called; {@link Long#MAX_VALUE} for never. */
@@ -393,7 +394,8 @@ public final class WorkerCore {
         if (!context.calls.isEmpty()) {
             context.wakeBy(context.nanos());
         }
-        context.scripts.endIteration();
+        context.shortRuns.endIteration();
+        context.longRuns.endIteration();
         return context.drain();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +43,17 @@ class GlobTest {
     void manyWildcardsDoNotCauseExponentialBacktracking() {
         Glob glob = new Glob(Bytes.utf8("*a".repeat(2_000) + "b"));
         assertThat(glob.matches(Bytes.utf8("a".repeat(4_000)))).isFalse();
+    }
+
+    /** Parsing them again for each byte of each key would take hours. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void longClassesAndRunsOfAsterisksAreParsedOnce() {
+        Glob glob = new Glob(Bytes.utf8("*".repeat(500_000) + "[" + "#".repeat(500_000) + "]"));
+        for (int key = 0; key < 10_000; key++) {
+            assertThat(glob.matches(Bytes.utf8("k".repeat(1_000) + (key % 2 == 0 ? "#" : ""))))
+                    .isEqualTo(key % 2 == 0);
+        }
     }
 
     @Test

@@ -100,8 +100,9 @@ final class SortedSetOperations {
         }
         Map<Bytes, StoredCollection> opened = new LinkedHashMap<>();
         for (Bytes key : arguments.from(firstKey).subList(0, (int) keys)) {
-            boolean isSet = keyspace.stored(key).flatMap(CollectionType::of).equals(Optional.of(CollectionType.SET));
             if (!opened.containsKey(key)) {
+                boolean isSet =
+                        keyspace.stored(key).flatMap(CollectionType::of).equals(Optional.of(CollectionType.SET));
                 opened.put(key, keyspace.collectionOrEmpty(key, isSet ? CollectionType.SET : CollectionType.ZSET));
             }
             inputs.add(new Input(opened.get(key), 1));

@@ -42,6 +42,9 @@ public final class Interpreter {
 
     private static final int BYTES_PER_WORK = 32;
 
+    /** What each argument of a direct command or transaction costs its worker, such as a lookup that finds nothing. */
+    private static final int ARGUMENT_WORK = 10;
+
     /** The commands that a script can call in Redis 7.2, but not here. */
     private static final Set<String> MISSING_IN_SCRIPTS =
             Set.of(("DUMP FLUSHALL FLUSHDB GEOADD GEODIST GEOHASH GEOPOS GEORADIUS GEORADIUS_RO GEORADIUSBYMEMBER"
@@ -70,6 +73,7 @@ public final class Interpreter {
     private boolean isCompound;
 
     private SpaceUse spaceUse = SpaceUse.NONE;
+    private long arguments;
 
     public Interpreter(Keyspace keyspace, Scope scope) {
         this.keyspace = keyspace;
@@ -106,9 +110,9 @@ public final class Interpreter {
         isCompound = true;
         List<Reply> replies = new ArrayList<>(unit.commands().size());
         for (Arguments command : unit.commands()) {
-            if (keyspace.touchedBytes() > Budget.MAX_WORK * BYTES_PER_WORK) {
+            if (keyspace.touchedBytes() > Budget.MAX_TOUCHED_BYTES) {
                 keyspace.budget()
-                        .exceed("the commands of a transaction can process at most " + Budget.MAX_WORK * BYTES_PER_WORK
+                        .exceed("the commands of a transaction can process at most " + Budget.MAX_TOUCHED_BYTES
                                 + " bytes");
             }
             if (keyspace.budget().isExceeded()) {
@@ -121,7 +125,10 @@ public final class Interpreter {
 
     /** The work that the unit has cost its worker. */
     public long work() {
-        return CALL_WORK + Math.max(keyspace.budget().work(), keyspace.touchedBytes() / BYTES_PER_WORK);
+        return CALL_WORK
+                + arguments * ARGUMENT_WORK
+                + keyspace.collectionPages().copiedBytes() / BYTES_PER_WORK
+                + Math.max(keyspace.budget().work(), keyspace.touchedBytes() / BYTES_PER_WORK);
     }
 
     /** What the commands that have run do to the size of the data, whether or not they have found any. */
@@ -130,6 +137,7 @@ public final class Interpreter {
     }
 
     private Reply direct(Arguments command) {
+        arguments += command.count();
         return LeaderCommands.find(command)
                 .or(() -> TransferCommands.find(command))
                 .filter(spec -> spec.acceptsArity(command.count()))

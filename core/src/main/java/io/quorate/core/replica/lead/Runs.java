@@ -23,6 +23,7 @@ import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.RunScheduler;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.wire.RunCodecV1;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * log holds their effects.
  *
  * <p>The {@link Interpreter} runs each unit on a {@link RunView}, and the {@link RunLog} appends its changes. Only the first
- * unit of a request ever waits, for the store or for the {@link ScriptScheduler}. If a later one would have to, the request
+ * unit of a request ever waits, for the store or for the {@link RunScheduler}. If a later one would have to, the request
  * ends before it, and the gateway sends the remaining units again.
  *
  * <p>A request that is logged gets its reply once committed. Any other is a read: it waits for the entries that it
@@ -72,6 +73,7 @@ final class Runs {
         final long deadlineNanos;
         final Interpreter.Scope scope;
         final RunView view;
+        final RunScheduler scheduler;
         int rounds;
 
         /** Set if the only unit has keys in several partitions. */
@@ -89,12 +91,19 @@ final class Runs {
         /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
         int exceededRounds;
 
-        PendingRun(Origin origin, RunRequest request, long deadlineNanos, Interpreter.Scope scope, RunView view) {
+        PendingRun(
+                Origin origin,
+                RunRequest request,
+                long deadlineNanos,
+                Interpreter.Scope scope,
+                RunView view,
+                RunScheduler scheduler) {
             this.origin = origin;
             this.request = request;
             this.deadlineNanos = deadlineNanos;
             this.scope = scope;
             this.view = view;
+            this.scheduler = scheduler;
         }
     }
 
@@ -162,7 +171,8 @@ final class Runs {
     }
 
     private Optional<PendingRun> admit(Origin origin, RunRequest request, long deadlineNanos) {
-        int waiting = lease.waiting() + uncommitted.size() + held.size() + context.scripts.waiting();
+        RunScheduler scheduler = mayBeLong(request) ? context.longRuns : context.shortRuns;
+        int waiting = lease.waiting() + uncommitted.size() + held.size() + scheduler.waiting();
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
@@ -186,7 +196,8 @@ final class Runs {
                 : null;
         Interpreter.Scope scope =
                 scope(origin, programs, plan == null ? key -> isInPartition(request, key) : plan::hasPartitionOf);
-        PendingRun run = new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch));
+        PendingRun run =
+                new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch), scheduler);
         run.transaction = plan == null ? null : new Transaction(home, plan, deadlineNanos, Budget.MAX_READ_BYTES);
         return Optional.of(run);
     }
@@ -205,8 +216,10 @@ final class Runs {
 
     private boolean hasReply(Origin origin, RunRequest request, RunView view) {
         Keyspace discarded = keyspace(request, KeyspaceEvents.NONE, view);
-        Reply reply = new Interpreter(discarded, scope(origin, Map.of(), key -> isInPartition(request, key)))
-                .run(request.units().getFirst());
+        Interpreter interpreter =
+                new Interpreter(discarded, scope(origin, Map.of(), key -> isInPartition(request, key)));
+        Reply reply = interpreter.run(request.units().getFirst());
+        context.longRuns.charge(interpreter.work());
         return !BlockingCommand.isNullReply(reply)
                 || discarded.collectionPages().hasMissed();
     }
@@ -230,9 +243,9 @@ final class Runs {
         } else if (exclusive != null && exclusive != run && run.request.writes()) {
             run.view.discardLoaded();
             held.add(run);
-        } else if (exclusive != run && context.scripts.isBusy() && mayBeLong(run.request)) {
+        } else if (exclusive != run && run.scheduler.isBusy()) {
             run.view.discardLoaded();
-            context.scripts.await(() -> start(run));
+            run.scheduler.await(() -> start(run));
         } else {
             evaluate(run);
         }
@@ -266,7 +279,7 @@ final class Runs {
                 && run.wait == null
                 && !run.view.hasMisses()
                 && log.replyBytes() < maxReplyBytes
-                && (log.replies().isEmpty() || !context.scripts.isExhausted())
+                && (log.replies().isEmpty() || !run.scheduler.isExhausted())
                 && !log.isFull()) {
             evaluateNext(run, log);
         }
@@ -323,7 +336,7 @@ final class Runs {
         if (keyspace.hasRevealedRevision()) {
             batch.revealRevisions();
         }
-        context.scripts.charge(interpreter.work());
+        run.scheduler.charge(interpreter.work());
 
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
         if (!run.view.hasMisses() && mustWait(run, keyspace)) {

@@ -340,7 +340,10 @@ final class Waiters {
                     : groups.add(group.get())
                             && queue.claims.headSet(waiter).stream()
                                     .noneMatch(older -> older.command.group().equals(group));
-            if (isNext && dryRun.hasReply(waiter.client, waiter.request, view)) {
+            // Without time for a dry run, the attempt finds out. One that finds nothing makes a group's queue stale
+            // again.
+            boolean isAssumed = context.longRuns.isExhausted() && (group.isEmpty() || !ready.isEmpty());
+            if (isNext && (isAssumed || dryRun.hasReply(waiter.client, waiter.request, view))) {
                 ready.add(waiter);
             }
         }

@@ -64,7 +64,12 @@ public final class WorkerContext {
     public final WorkerSettings settings;
     public final Rules rules;
     final MessageRing.Pool messages;
-    public final ScriptScheduler scripts = new ScriptScheduler(this);
+    /** Schedules scripts, transactions and commands on collections. */
+    public final RunScheduler longRuns = new RunScheduler(this);
+
+    /** Schedules the other Redis commands, so that they do not queue behind scripts. */
+    public final RunScheduler shortRuns = new RunScheduler(this);
+
     public final LeaderCalls calls = new LeaderCalls();
     public final TransactionCounts transactions = new TransactionCounts();
 

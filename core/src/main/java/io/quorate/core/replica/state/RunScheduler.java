@@ -6,13 +6,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Shares a worker's event loop between Redis requests and everything else. A {@link Budget} bounds one script, but many
+ * Shares a worker's event loop between Redis requests and everything else. A {@link Budget} bounds one unit, but many
  * clients can send one at the same time. Once an iteration has done its share of work, further requests wait in arrival
- * order, so that heartbeats, leases and replication run in between.
+ * order, so that heartbeats, leases and replication run in between. That also bounds the replies of an iteration.
  */
-public final class ScriptScheduler {
+public final class RunScheduler {
 
-    /** The work after which an iteration starts no further script. */
+    /** The work after which an iteration starts no further unit. */
     private static final long WORK_PER_ITERATION = Budget.MAX_WORK / 4;
 
     /** The pause after an iteration, for each {@link #WORK_PER_ITERATION} that it did. */
@@ -24,12 +24,13 @@ public final class ScriptScheduler {
     private long resumeNanos = Long.MIN_VALUE;
     private boolean isResuming;
 
-    ScriptScheduler(WorkerContext context) {
+    RunScheduler(WorkerContext context) {
         this.context = context;
     }
 
+    /** A unit stops at about the limit of its budget, even if it has asked for much more. */
     public void charge(long units) {
-        work += units;
+        work += Math.min(units, Budget.MAX_WORK);
     }
 
     /** Whether this iteration has done its share. */
