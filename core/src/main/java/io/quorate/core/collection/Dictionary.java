@@ -125,6 +125,7 @@ public final class Dictionary {
     }
 
     private int indexOf(Bytes field) {
+        tree.admitCopy(field.length());
         byte[] target = field.toArray();
         Page page = tree.root();
         for (int index = 0; index < page.entries(); index++) {

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** The pages of one collection that a command has read or changed, by number. A number is never used twice. */
 final class PageBuffer {
 
-    /** Copying a smaller page costs no more than the argument that causes it. */
-    private static final int LARGE_PAGE_BYTES = 4 << 10;
-
     private final CollectionType type;
     private final PageSource source;
     private final Map<Long, Page> pages = new LinkedHashMap<>(4);
@@ -72,13 +69,11 @@ final class PageBuffer {
         return new PageUnavailable(source.isOverLimit());
     }
 
-    /** Call it before deriving a changed page from this one. */
-    void admitCopy(Page page) {
-        if (page.bytes() > LARGE_PAGE_BYTES) {
-            source.countCopied(page.bytes());
-            if (source.isOverLimit()) {
-                throw unavailable();
-            }
+    /** Call it before deriving a changed page from another, or a search key from a field. */
+    void admitCopy(int bytes) {
+        source.countCopied(bytes);
+        if (source.isOverLimit()) {
+            throw unavailable();
         }
     }
 

@@ -17,7 +17,7 @@ public interface PageSource {
     /** Counts the bytes of a page that is about to be created. */
     default void countNew(int bytes) {}
 
-    /** Counts the bytes of a large page that is about to be copied for a change. */
+    /** Counts the bytes of a page or field that is about to be copied, for a change or a lookup. */
     default void countCopied(int bytes) {}
 
     /** Whether the caller has read or created too much. */

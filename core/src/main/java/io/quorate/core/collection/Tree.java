@@ -89,6 +89,11 @@ public final class Tree {
         return size;
     }
 
+    /** Counts a copy that the caller makes in order to search the root. */
+    void admitCopy(int bytes) {
+        pages.admitCopy(bytes);
+    }
+
     public Item get(long position) {
         Objects.checkIndex(position, size);
         return examine(position, position + 1).getFirst();
@@ -146,6 +151,7 @@ public final class Tree {
     }
 
     public Optional<Bytes> find(Bytes key) {
+        pages.admitCopy(key.length());
         byte[] target = key.toArray();
         Page page = root;
         while (!page.isLeaf()) {
@@ -187,7 +193,7 @@ public final class Tree {
 
     /** Returns the changed page, which its parent splits if necessary. */
     private Page edit(Page page, long position, Edit edit) {
-        pages.admitCopy(page);
+        pages.admitCopy(page.bytes());
         int index = edit.key != null ? page.search(edit.key) : page.isLeaf() ? (int) position : page.childAt(position);
         edit.isFirst &= index == 0;
         if (page.isLeaf()) {
@@ -322,7 +328,7 @@ public final class Tree {
     }
 
     private Page cut(Page page, long from, long to) {
-        pages.admitCopy(page);
+        pages.admitCopy(page.bytes());
         if (page.isLeaf()) {
             return page.splice((int) Math.max(0, from), (int) Math.min(to, page.entries()), List.of());
         }

@@ -21,11 +21,14 @@ public final class Budget {
     /** The values and pages that a unit's commands look at, counted each time. */
     public static final long MAX_TOUCHED_BYTES = 96_000_000;
 
-    /** The pages with large elements that a unit copies in order to change them, counted each time. */
+    /** The large elements that a unit copies in order to find or change them, counted each time. */
     static final long MAX_COPIED_BYTES = 128L << 20;
 
     /** The elements of collections that a unit's commands return or combine. */
     public static final int MAX_ELEMENTS = 250_000;
+
+    /** The fields and values of the stream entries that a unit returns. More would not fit into a reply. */
+    private static final int MAX_FIELDS = 2_000_000;
 
     /** The changes and messages of a unit, which must fit into one log entry together with its reply. */
     public static final long MAX_CHANGED_BYTES = 5L << 19;
@@ -39,6 +42,7 @@ public final class Budget {
 
     private long work;
     private long readBytes;
+    private long fields;
     private @Nullable String exceeded;
     private boolean isSpent;
 
@@ -61,6 +65,14 @@ public final class Budget {
         if (readBytes > MAX_READ_BYTES) {
             exceed(type == null ? READS_TOO_MUCH : READS_TOO_MUCH + ", with " + type.pagingCommand());
         }
+    }
+
+    /** Counts a field or value of a stream entry; returns whether it may be returned. */
+    public boolean admitField() {
+        if (++fields > MAX_FIELDS) {
+            exceed("the stream entries have more than " + MAX_FIELDS + " fields and values: read fewer at a time");
+        }
+        return fields <= MAX_FIELDS;
     }
 
     void exceedChanges(boolean changesPages) {

@@ -1,10 +1,7 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 
 /**
  * A Redis glob pattern: {@code *} matches any bytes, {@code ?} one byte, and {@code [abc]}, {@code [a-z]} and {@code
@@ -15,32 +12,26 @@ import java.util.stream.IntStream;
  */
 public final class Glob {
     private static final int NONE = -1;
+    private static final int STEPS_PER_WORK = 32;
     private static final int BYTE_VALUES = 256;
 
-    /** An element is the set of bytes that it matches. This one stands for any number of asterisks. */
-    private static final BitSet STAR = new BitSet();
-
-    private static final BitSet ANY = range(0, BYTE_VALUES - 1);
-    private static final List<BitSet> LITERALS = IntStream.range(0, BYTE_VALUES)
-            .mapToObj(value -> range(value, value))
-            .toList();
+    private static final int WORDS = BYTE_VALUES / Long.SIZE;
 
     private final Bytes pattern;
-    private final List<BitSet> elements = new ArrayList<>();
+
+    /** For each element, the bytes that it matches, as a bit set. Asterisks and the end of the pattern match none. */
+    private long[] sets = {};
+
+    private boolean[] isStar = {};
+    private int elements;
+
+    /** The index of the element that ends the pattern, once that has been parsed. */
+    private int end = NONE;
+
     private int parsedBytes;
 
     public Glob(Bytes pattern) {
         this.pattern = pattern;
-    }
-
-    private static BitSet range(int first, int last) {
-        BitSet bytes = new BitSet(BYTE_VALUES);
-        bytes.set(first, last + 1);
-        return bytes;
-    }
-
-    public Bytes pattern() {
-        return pattern;
     }
 
     /** Returns the literal prefix shared by all matching keys. */
@@ -52,19 +43,29 @@ public final class Glob {
         return pattern.slice(0, length);
     }
 
+    /** Charges the budget for the most steps that matching can take, and then matches. */
+    public boolean matches(Bytes key, Budget budget) {
+        long steps = (long) key.length() * Math.min(key.length() + 1, pattern.length());
+        return budget.charge(steps / STEPS_PER_WORK) && matches(key);
+    }
+
     public boolean matches(Bytes key) {
         int at = 0;
         int index = 0;
         int star = NONE;
         int starAt = 0;
-        while (at < key.length()) {
-            if (isStar(index)) {
+        while (true) {
+            if (index == elements) {
+                parseElement();
+            }
+            if (isStar[index]) {
                 star = index++;
                 starAt = at;
-                if (!has(index)) {
-                    return true;
-                }
-            } else if (has(index) && elements.get(index).get(Byte.toUnsignedInt(key.at(at)))) {
+            } else if (index == end && (at == key.length() || (star != NONE && star == index - 1))) {
+                return true;
+            } else if (at == key.length()) {
+                return false;
+            } else if (contains(index, Byte.toUnsignedInt(key.at(at)))) {
                 index++;
                 at++;
             } else if (star != NONE) {
@@ -74,52 +75,63 @@ public final class Glob {
                 return false;
             }
         }
-        return !has(isStar(index) ? index + 1 : index);
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private boolean isStar(int index) {
-        return has(index) && elements.get(index) == STAR;
+    private boolean contains(int index, int value) {
+        return (sets[index * WORDS + (value >> 6)] & (1L << value)) != 0;
     }
 
-    /** Whether the pattern has an element at this index, which is at most one past those that were parsed. */
-    private boolean has(int index) {
-        if (index == elements.size() && remaining() > 0) {
-            elements.add(parseElement());
+    private void parseElement() {
+        if (elements == isStar.length) {
+            isStar = Arrays.copyOf(isStar, Math.max(4, 2 * elements));
+            sets = Arrays.copyOf(sets, isStar.length * WORDS);
         }
-        return index < elements.size();
-    }
-
-    private BitSet parseElement() {
-        int first = next();
-        return switch (first) {
+        int first = remaining() > 0 ? next() : NONE;
+        switch (first) {
+            case NONE -> end = elements;
             case '*' -> {
                 while (skip('*')) {}
-                yield STAR;
+                isStar[elements] = true;
             }
-            case '?' -> ANY;
+            case '?' -> invert();
             case '[' -> parseClass();
-            default -> LITERALS.get(first == '\\' && remaining() > 0 ? next() : first);
-        };
+            default -> add(first == '\\' && remaining() > 0 ? next() : first);
+        }
+        elements++;
     }
 
     /** As in Redis, the end of the pattern also ends a class. */
-    private BitSet parseClass() {
-        BitSet bytes = new BitSet(BYTE_VALUES);
+    private void parseClass() {
         boolean isInverted = skip('^');
         while (remaining() > 0 && !skip(']')) {
             int first = next();
             if (first == '\\' && remaining() > 0) {
-                bytes.set(next());
+                add(next());
             } else {
                 int last = remaining() > 1 && skip('-') ? next() : first;
-                bytes.set(Math.min(first, last), Math.max(first, last) + 1);
+                add(Math.min(first, last), Math.max(first, last));
             }
         }
         if (isInverted) {
-            bytes.flip(0, BYTE_VALUES);
+            invert();
         }
-        return bytes;
+    }
+
+    private void add(int value) {
+        add(value, value);
+    }
+
+    private void add(int first, int last) {
+        for (int word = first >> 6; word <= last >> 6; word++) {
+            sets[elements * WORDS + word] |=
+                    (word == first >> 6 ? -1L << first : -1L) & (word == last >> 6 ? -1L >>> ~last : -1L);
+        }
+    }
+
+    private void invert() {
+        for (int word = 0; word < WORDS; word++) {
+            sets[elements * WORDS + word] ^= -1L;
+        }
     }
 
     private int remaining() {

@@ -19,6 +19,12 @@ public final class PageOverlay implements PageSource {
     /** What a returned element counts toward the work of a script or transaction. */
     private static final int ELEMENT_BYTES = 32;
 
+    /** The number of smaller copies is bounded by the arguments and the elements that a unit can have. */
+    private static final int LARGE_COPY_BYTES = 4 << 10;
+
+    /** What a change or lookup costs in addition to the bytes that it copies. */
+    private static final int COPY_BYTES = 128;
+
     private final PartitionView partition;
     private final Budget budget;
     private final Map<Bytes, Bytes> read = new LinkedHashMap<>();
@@ -31,6 +37,7 @@ public final class PageOverlay implements PageSource {
     private long changedBytes;
     private long newBytes;
     private long copiedBytes;
+    private long largeCopiedBytes;
     private boolean hasMissed;
 
     PageOverlay(PartitionView partition, Budget budget) {
@@ -76,10 +83,11 @@ public final class PageOverlay implements PageSource {
 
     @Override
     public void countCopied(int bytes) {
-        copiedBytes += bytes;
-        if (copiedBytes > Budget.MAX_COPIED_BYTES) {
-            budget.exceed("a command, transaction or script can rewrite at most " + Budget.MAX_COPIED_BYTES
-                    + " bytes of large elements: change fewer elements at a time");
+        copiedBytes += COPY_BYTES + bytes;
+        largeCopiedBytes += bytes > LARGE_COPY_BYTES ? bytes : 0;
+        if (largeCopiedBytes > Budget.MAX_COPIED_BYTES) {
+            budget.exceed("a command, transaction or script can copy at most " + Budget.MAX_COPIED_BYTES
+                    + " bytes of large elements: use fewer of them at a time");
         }
     }
 

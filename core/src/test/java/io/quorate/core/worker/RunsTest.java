@@ -259,6 +259,52 @@ class RunsTest {
     }
 
     @Test
+    void aRefusedCommandIsNotChargedForWorkThatItDidNotDo() {
+        call("ZADD z 1 " + "m".repeat(1_000_000));
+        assertThat(call("ZUNION 60000" + " z".repeat(60_000)))
+                .singleElement()
+                .asString()
+                .endsWith("nothing was changed");
+        send("LLEN l");
+        run("settle", "wait 50ms", "settle");
+        assertThat(replies()).containsExactly("0");
+    }
+
+    @Test
+    void theFieldsOfStreamEntriesAreCountedBeforeTheReplyIsBuilt() {
+        call("XADD k 1-1" + " f v".repeat(30_000));
+        run("wait 50ms");
+        assertThat(call("XREAD STREAMS" + " k".repeat(40) + " 0".repeat(40)))
+                .singleElement()
+                .asString()
+                .contains("fields and values");
+    }
+
+    @Test
+    void searchingManySetsForALargeMemberIsLimited() {
+        call("SADD s " + "m".repeat(1_000_000));
+        IntStream.range(0, 200).forEach(set -> call("SADD t" + set + " a"));
+        run("wait 50ms");
+        assertThat(call("SDIFF s"
+                        + IntStream.range(0, 200).mapToObj(set -> " t" + set).collect(Collectors.joining())))
+                .singleElement()
+                .asString()
+                .contains("bytes of large elements");
+    }
+
+    @Test
+    void manySmallChangesOfOneCommandCountAsWork() {
+        send("RPUSH l" + " a b".repeat(30_000));
+        run("settle", "wait 50ms", "settle");
+        assertThat(call("LREM l 0 a")).containsExactly("30000");
+        send("LINDEX l 0");
+        run("settle");
+        assertThat(replies()).doesNotContain("b");
+        run("wait 50ms", "settle");
+        assertThat(replies()).containsExactly("b");
+    }
+
+    @Test
     void collectionCommandsWaitTheirTurnWhileTheWorkerIsBusy() {
         send("EVALSHA endless 0");
         run("settle");

@@ -21,8 +21,6 @@ final class DictionaryScan {
     /** COUNT is a hint, so a larger one is reduced instead of exceeding the budget. */
     private static final int MAX_COUNT = 10_000;
 
-    private static final int COMPARISONS_PER_WORK = 32;
-
     private DictionaryScan() {}
 
     /** @param format converts the matching items of the dictionary */
@@ -67,7 +65,6 @@ final class DictionaryScan {
     }
 
     private static Predicate<Item> matching(Glob glob, Budget budget) {
-        return item -> budget.charge((long) glob.pattern().length() * item.key().length() / COMPARISONS_PER_WORK)
-                && glob.matches(item.key());
+        return item -> glob.matches(item.key(), budget);
     }
 }

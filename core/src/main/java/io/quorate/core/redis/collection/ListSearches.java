@@ -97,6 +97,9 @@ final class ListSearches {
         long count = Elements.signed(arguments, 2);
         StoredCollection list = keyspace.collectionOrEmpty(arguments.at(1), CollectionType.LIST);
         List<Long> found = find(list.primary(), arguments.at(3), count < 0 ? -1 : 1, Math.abs(count), 0, keyspace);
+        if (!keyspace.collectionPages().admit(CollectionType.LIST, found.size())) {
+            return Reply.ZERO;
+        }
         for (long position : count < 0 ? found : found.reversed()) {
             list.primary().removeRange(position, position + 1);
         }

@@ -31,7 +31,6 @@ public final class ListingCalls {
     private static final Bytes CURSOR_PREFIX = Bytes.utf8("position");
 
     private static final int MAX_CURSOR_DIGITS = 3 * Limits.MAX_KEY_BYTES;
-    private static final int COMPARISONS_PER_WORK = 32;
 
     private ListingCalls() {}
 
@@ -92,8 +91,7 @@ public final class ListingCalls {
         }
         Keyspace.Page page = keyspace.page(glob.prefix(), from, limit);
         for (Bytes key : page.keys()) {
-            long comparisons = (long) glob.pattern().length() * key.length();
-            if (keyspace.budget().charge(1 + comparisons / COMPARISONS_PER_WORK) && glob.matches(key)) {
+            if (keyspace.budget().charge(1) && glob.matches(key, keyspace.budget())) {
                 found.add(new Reply.Bulk(key));
             }
         }

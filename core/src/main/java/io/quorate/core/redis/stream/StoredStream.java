@@ -35,11 +35,11 @@ final class StoredStream {
     /** The position of an ID, or a group's count of read entries, that deletions have made unknown. */
     static final long UNKNOWN = -1;
 
-    record Entry(StreamId id, Bytes fields) {
+    record Entry(StreamId id, Bytes fields, Budget budget) {
 
         Reply reply() {
             List<Reply> fieldsAndValues = new ArrayList<>();
-            for (ByteBuffer from = fields.asBuffer(); from.hasRemaining(); ) {
+            for (ByteBuffer from = fields.asBuffer(); from.hasRemaining() && budget.admitField(); ) {
                 fieldsAndValues.add(new Reply.Bulk(BytePacker.readString(from)));
             }
             return Replies.array(id.reply(), new Reply.Array(fieldsAndValues));
@@ -220,7 +220,7 @@ final class StoredStream {
     private List<Entry> slice(long from, long to) {
         List<Entry> slice = new ArrayList<>();
         for (Item item : entries.range(from, to)) {
-            slice.add(new Entry(StreamId.of(item), item.value()));
+            slice.add(new Entry(StreamId.of(item), item.value(), keyspace.budget()));
             readBytes += item.value().length();
         }
         if (readBytes > Budget.MAX_READ_BYTES) {
