@@ -1,10 +1,11 @@
 /** The Redis section: each worker's URL, and what its clients are using. */
 
 import { html } from "./vendor/htm-preact-standalone.js";
+import { byteSize } from "./format.js";
 import { Card, Table } from "./parts.js";
 import { PollStatus } from "./poll.js";
 
-const COLUMNS = ["Worker", "URL", "Connections", "Blocked clients", "Subscriptions", "Cached scripts"];
+const COLUMNS = ["Worker", "URL", "Connections", "Blocked clients", "Subscriptions", "Cached scripts", "Client memory"];
 
 /** @typedef {import("./overview.js").Worker} Worker */
 
@@ -25,7 +26,7 @@ export function Redis({ workers, polled }) {
 }
 
 /** @param {{ worker: Worker, stats: Record<string, number | undefined> }} properties */
-function Row({ worker, stats: { port, connections, blockedClients, subscriptions, cachedScripts } }) {
+function Row({ worker, stats: { port, connections, blockedClients, subscriptions, cachedScripts, clientBytes } }) {
   return html`<tr>
     <th scope="row">${worker.id}</th>
     <td class="nowrap">
@@ -34,6 +35,7 @@ function Row({ worker, stats: { port, connections, blockedClients, subscriptions
         : html`<span class="muted">${port === 0 ? "Redis port is off" : "not reported"}</span>`}
     </td>
     ${[connections, blockedClients, subscriptions, cachedScripts].map((count) => html`<td class="numbers">${count?.toLocaleString() ?? "–"}</td>`)}
+    <td class="numbers">${typeof clientBytes === "number" ? byteSize(clientBytes) : "–"}</td>
   </tr>`;
 }
 

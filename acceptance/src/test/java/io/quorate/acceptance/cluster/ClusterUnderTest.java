@@ -78,8 +78,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Starts the cluster in an existing directory, with all nodes in one process. */
-    public static ClusterUnderTest of(Path directory) {
-        return start(directory, Stream.of(), Map.of());
+    public static ClusterUnderTest of(Path directory, String... flags) {
+        return start(directory, Stream.of(flags), Map.of());
     }
 
     private static ClusterUnderTest start(String name, Stream<String> flags, Map<String, String> environment) {

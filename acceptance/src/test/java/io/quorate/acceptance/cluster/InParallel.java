@@ -15,7 +15,11 @@ public final class InParallel {
 
     /** The results in the order of the items. */
     public static <T, R> List<R> map(List<T> items, Function<T, R> step) {
-        try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
+        return map(items, THREADS, step);
+    }
+
+    public static <T, R> List<R> map(List<T> items, int concurrency, Function<T, R> step) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(concurrency)) {
             List<Future<R>> results = items.stream()
                     .map(item -> threads.submit(() -> step.apply(item)))
                     .toList();

@@ -28,6 +28,13 @@ public record WorkerSample(
      * The statistics of the worker's Redis server.
      *
      * @param port 0 if the worker does not listen for Redis clients
+     * @param clientBytes the memory that Redis and HTTP clients use; releases before 0.4.0 omit it
      */
-    public record Redis(int port, int connections, int blockedClients, long subscriptions, int cachedScripts) {}
+    public record Redis(
+            int port,
+            int connections,
+            int blockedClients,
+            long subscriptions,
+            int cachedScripts,
+            Optional<Long> clientBytes) {}
 }

@@ -88,6 +88,12 @@ public enum Setting {
             "Seconds for which a worker retries a Redis command, for example during a failover.",
             WORKER,
             CLUSTER),
+    REDIS_KEEPALIVE(
+            new IntRange(1, 7_200),
+            "60",
+            "Seconds of silence after which a worker probes a Redis connection, which it closes after as many again.",
+            WORKER,
+            CLUSTER),
     ALLOW_FLUSH(
             new Bool(), "no", "Whether Redis clients may delete all keys with FLUSHALL and FLUSHDB.", WORKER, CLUSTER),
     ADVERTISE_PEER(
@@ -190,6 +196,13 @@ public enum Setting {
             new Size(16L << 20, 1L << 40),
             "128MiB",
             "Memory per worker for recently written keys and read caches. Reduced if the heap is too small.",
+            WORKER,
+            CLUSTER),
+    CLIENT_MEMORY(
+            new Size(16L << 20, 1L << 40),
+            "",
+            "Memory per worker for the requests, open transactions and unsent replies of clients. Default: 16MiB to 128MiB,"
+                    + " depending on the heap.",
             WORKER,
             CLUSTER),
     LOG_MAX_BYTES(

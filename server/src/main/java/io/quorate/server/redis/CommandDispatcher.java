@@ -16,6 +16,7 @@ import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.protocol.CommandDecoder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class CommandDispatcher {
             "NOPROTO",
             "NOREPLICAS",
             "NOSCRIPT",
+            "OOM",
             "TRYAGAIN",
             "UNKNOWN",
             "WRONGPASS",
@@ -63,7 +65,7 @@ final class CommandDispatcher {
         this.client = client;
         this.pipeline = pipeline;
         this.meter = meter;
-        this.calls = new KeyCalls(cluster, client, pipeline.queues());
+        this.calls = new KeyCalls(cluster, client, pipeline);
         this.transactions = new Transactions(client, calls, pipeline.queues());
     }
 
@@ -110,7 +112,7 @@ final class CommandDispatcher {
             if (!cluster.isUpgraded() && CommandTable.needsUpgrade(spec.get())) {
                 cluster.requireUpgraded(name);
             }
-            dispatch(family, bytes, spec.get(), arguments);
+            dispatch(family, bytes + args.size() * CommandDecoder.ARGUMENT_BYTES, spec.get(), arguments);
         } catch (CommandException refused) {
             client.transaction().ifPresent(ClientState.Transaction::abort);
             reply(family, System.nanoTime(), refused.reply());
@@ -142,11 +144,12 @@ final class CommandDispatcher {
         }
         if (transaction.isPresent()
                 && !(prepared instanceof Prepared.Control || prepared instanceof Prepared.Deferred)) {
-            reply(family, startNanos, transactions.queue(transaction.get(), spec, prepared, bytes));
+            reply(family, startNanos, transactions.queue(transaction.get(), spec, prepared, arguments));
             return;
         }
         switch (prepared) {
-            case Prepared.Immediate(var reply) -> reply(family, startNanos, reply.get());
+            case Prepared.Immediate immediate ->
+                reply(family, startNanos, immediate.reply().get());
             case Prepared.Keyed keyed
             when spec.flags().contains(CommandSpec.BLOCKING)
                     && BlockingCommand.of(arguments).isPresent() -> block(calls.call(keyed), family, startNanos, bytes);
@@ -180,7 +183,7 @@ final class CommandDispatcher {
                                 spec,
                                 arguments,
                                 callback -> work.accept(resolved ->
-                                        resume(spec, resolved, bytes, metered(family, startNanos, callback)))));
+                                        resume(spec, resolved, arguments, metered(family, startNanos, callback)))));
             case Prepared.Control(Prepared.Action action) -> control(action, spec, arguments, startNanos, bytes);
         }
     }
@@ -198,10 +201,11 @@ final class CommandDispatcher {
     }
 
     /** Continues a deferred command, which is still the only one that runs. */
-    private void resume(CommandSpec<Preparation> spec, Prepared resolved, int bytes, Consumer<Reply> callback) {
+    private void resume(
+            CommandSpec<Preparation> spec, Prepared resolved, Arguments arguments, Consumer<Reply> callback) {
         Optional<ClientState.Transaction> transaction = client.transaction();
         if (transaction.isPresent()) {
-            callback.accept(transactions.queue(transaction.get(), spec, resolved, bytes));
+            callback.accept(transactions.queue(transaction.get(), spec, resolved, arguments));
         } else if (resolved instanceof Prepared.Keyed keyed) {
             try {
                 calls.of(keyed).start(callback);
@@ -249,10 +253,9 @@ final class CommandDispatcher {
         switch (action) {
             case MULTI -> reply(family, startNanos, transactions.begin());
             case DISCARD -> reply(family, startNanos, transactions.discard());
-            case UNWATCH -> reply(family, startNanos, transactions.unwatch());
+            case UNWATCH -> reply(family, startNanos, transactions.unwatch(arguments));
             case EXEC -> {
-                int queuedBytes =
-                        client.transaction().map(ClientState.Transaction::bytes).orElse(0);
+                int queuedBytes = Math.toIntExact(client.transactionBytes());
                 send(timed(spec, arguments, transactions.exec()), family, startNanos, bytes + queuedBytes);
             }
             case RESET -> {

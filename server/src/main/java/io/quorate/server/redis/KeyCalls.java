@@ -57,12 +57,14 @@ final class KeyCalls {
 
     private final Cluster cluster;
     private final ClientState client;
+    private final Pipeline pipeline;
     private final PartitionQueues queues;
 
-    KeyCalls(Cluster cluster, ClientState client, PartitionQueues queues) {
+    KeyCalls(Cluster cluster, ClientState client, Pipeline pipeline) {
         this.cluster = cluster;
         this.client = client;
-        this.queues = queues;
+        this.pipeline = pipeline;
+        this.queues = pipeline.queues();
     }
 
     /** Validates a command, and returns the work that sends it. */
@@ -219,13 +221,14 @@ final class KeyCalls {
     }
 
     /** Combines the replies of the parts: values by position, and counts by their sum. The first error wins. */
-    private static final class ReplyAggregator {
+    private final class ReplyAggregator {
 
         private final Reply[] values;
         private final Consumer<Reply> callback;
         private int remaining;
         private long count;
         private long bytes;
+        private long heldBytes;
         private Reply.@Nullable ErrorReply failure;
 
         ReplyAggregator(int keys, int parts, Consumer<Reply> callback) {
@@ -244,6 +247,8 @@ final class KeyCalls {
                 failure = Errors.failure("ERR " + Budget.READS_TOO_MUCH);
             }
             if (failure == null) {
+                pipeline.hold(bytes - heldBytes);
+                heldBytes = bytes;
                 switch (reply) {
                     case Reply.ErrorReply first -> failure = first;
                     case Reply.Int(long number) -> count += number;
@@ -253,6 +258,7 @@ final class KeyCalls {
                 }
             }
             if (--remaining == 0) {
+                pipeline.hold(-heldBytes);
                 callback.accept(
                         failure != null
                                 ? failure

@@ -1,5 +1,6 @@
 package io.quorate.server.redis;
 
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
@@ -39,6 +40,7 @@ final class Pipeline {
     }
 
     private final RedisLimits limits;
+    private final ClientMemory.Account memory;
     private final BooleanSupplier canStart;
     private final Consumer<Completed> out;
     private final PartitionQueues queues;
@@ -63,12 +65,14 @@ final class Pipeline {
             RedisLimits limits,
             Cluster cluster,
             AckTracker ackTracker,
+            ClientMemory.Account memory,
             BooleanSupplier canStart,
             Consumer<Completed> out) {
         this.limits = limits;
+        this.memory = memory;
         this.canStart = canStart;
         this.out = out;
-        this.queues = new PartitionQueues(cluster, ackTracker, limits.runningCommands(), this::advance);
+        this.queues = new PartitionQueues(cluster, ackTracker, memory, limits.runningCommands(), this::advance);
     }
 
     /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
@@ -86,6 +90,16 @@ final class Pipeline {
     /** The number of commands whose replies have not been emitted. */
     int size() {
         return pending.size();
+    }
+
+    /** The memory of those commands, and of their replies. */
+    long bytes() {
+        return waitingBytes + heldBytes + queues.reservedBytes();
+    }
+
+    /** Counts the replies to parts of a command, or releases them if the size is negative. */
+    void hold(long bytes) {
+        heldBytes += bytes;
     }
 
     boolean isEmpty() {
@@ -128,6 +142,7 @@ final class Pipeline {
         } finally {
             isAdvancing = false;
         }
+        memory.update();
     }
 
     private void emit() {

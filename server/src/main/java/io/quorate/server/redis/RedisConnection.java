@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -26,11 +27,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client socket: decodes commands and writes replies. For backpressure, reading is paused while the client does not
- * read its replies or sends faster than it is served. Confined to the event loop.
+ * read its replies or sends faster than it is served, and while {@link ClientMemory} is short. Confined to the event loop.
  */
-final class RedisConnection {
+final class RedisConnection implements ClientMemory.Holder {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConnection.class);
     private static final int FIRST_BUFFER_BYTES = 256;
+
+    /** A paused connection reads this far ahead, so that it usually notices when the client closes it. */
+    private static final int READ_AHEAD_BYTES = 1 << 10;
 
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
 
@@ -43,15 +47,16 @@ final class RedisConnection {
             RedisSettings settings,
             RedisLimits limits,
             Context context,
-            Cluster.Timer timer,
+            ClientMemory.Timer timer,
             ClientRegistry clients,
             ScanPositions positions,
-            InputBufferUsage inputBuffers,
+
             CommandPermits permits,
             CommandMeter meter) {}
 
     private final Shared shared;
     private final NetSocketInternal socket;
+    private final ClientMemory.Account memory;
     private final CommandDecoder decoder;
     private final ClientState client;
     private final Pipeline pipeline;
@@ -67,25 +72,33 @@ final class RedisConnection {
     private boolean isProcessing;
     private int permitsHeld;
     private boolean waitsForPermit;
-    private int accountedBytes;
+    private boolean isReading = true;
+
+    /** Whether input has been read or decoded since the connection was last allowed to hold more memory. */
+    private boolean needsMemory;
+
     private long stalledSinceNanos = System.nanoTime();
 
     RedisConnection(Shared shared, NetSocket socket, Runnable whenClosed) {
         this.shared = shared;
         this.socket = (NetSocketInternal) socket;
+        this.memory = shared.settings().memory().open(this);
         this.decoder = new CommandDecoder(shared.limits().frameBytes());
         this.client = new ClientState(
                 shared.clients().next(),
                 String.valueOf(socket.remoteAddress()),
                 String.valueOf(socket.localAddress()),
                 shared.clients(),
-                caller -> new Cluster(shared.service(), shared.settings(), caller, this::after, this::fail),
+                caller -> new Cluster(
+                        shared.service(), shared.settings(), caller, shared.timer(), () -> open, this::fail),
                 shared.positions(),
+                memory,
                 new Messages());
         this.pipeline = new Pipeline(
                 shared.limits(),
                 client.cluster(),
                 client.ackTracker(),
+                memory,
                 () -> open && unsentBytes < shared.limits().replyBytes(),
                 this::writeReply);
         this.dispatcher = new CommandDispatcher(client, pipeline, shared.meter());
@@ -108,6 +121,22 @@ final class RedisConnection {
             return;
         }
         decoder.add(chunk.getBytes());
+        needsMemory = true;
+        progressed();
+        processInput();
+    }
+
+    private void progressed() {
+        stalledSinceNanos = System.nanoTime();
+    }
+
+    @Override
+    public long heldBytes() {
+        return decoder.bufferedBytes() + client.transactionBytes() + pipeline.bytes() + unsentBytes;
+    }
+
+    @Override
+    public void resume() {
         processInput();
     }
 
@@ -118,11 +147,14 @@ final class RedisConnection {
         }
         isProcessing = true;
         try {
-            boolean more = true;
+            boolean more = decoder.hasPartialCommand();
+            long nanos = System.nanoTime();
             while (more && open && !closesWhenWritten && pipeline.hasCapacity() && hasPermit()) {
-                more = step();
+                more = step() && decoder.hasPartialCommand();
+                nanos = charge(nanos);
             }
             pipeline.advance();
+            charge(nanos);
         } catch (RuntimeException failure) {
             fail(failure);
         } finally {
@@ -131,9 +163,15 @@ final class RedisConnection {
         applyBackpressure();
     }
 
+    private long charge(long startNanos) {
+        long nowNanos = System.nanoTime();
+        shared.permits().charge(startNanos, nowNanos);
+        return nowNanos;
+    }
+
     /** If no permit is available, processing resumes when one is released. */
     private boolean hasPermit() {
-        if (!waitsForPermit && shared.permits().isFull() && decoder.bufferedBytes() > 0) {
+        if (!waitsForPermit && shared.permits().isFull()) {
             waitsForPermit = true;
             shared.permits().await(() -> {
                 waitsForPermit = false;
@@ -151,6 +189,7 @@ final class RedisConnection {
     }
 
     private boolean step() {
+        needsMemory = true;
         if (client.isNew() && shared.settings().access().authenticates()) {
             shared.settings()
                     .user()
@@ -175,32 +214,25 @@ final class RedisConnection {
 
     private void applyBackpressure() {
         updatePermits();
-        accountInput();
+        memory.update();
+        // With pending commands it does not queue for memory: their replies will free some.
+        needsMemory = needsMemory && !(pipeline.isEmpty() ? memory.acquire(0) : memory.fits(0));
         // A blocked connection keeps reading, or it would not notice that the client has closed it.
-        boolean full = client.blocking().isBlocked()
-                ? decoder.bufferedBytes() >= shared.limits().waitingBytes()
-                : waitsForPermit || !pipeline.hasCapacity();
-        if (full != paused && open) {
-            paused = full;
-            if (full) {
-                socket.pause();
-            } else {
-                socket.resume();
-            }
+        boolean full = needsMemory
+                || (client.blocking().isBlocked()
+                        ? decoder.bufferedBytes() >= shared.limits().waitingBytes()
+                        : waitsForPermit || !pipeline.hasCapacity());
+        if (paused && !full) {
+            progressed();
+        }
+        paused = full;
+        boolean reads = !paused || (!needsMemory && decoder.bufferedBytes() < READ_AHEAD_BYTES);
+        if (reads != isReading && open) {
+            isReading = reads;
+            // Pausing the Vert.x socket would buffer many more chunks, which nothing counts.
+            socket.channelHandlerContext().channel().config().setAutoRead(reads);
         }
         closeIfDone();
-    }
-
-    private void accountInput() {
-        int now = open ? decoder.bufferedBytes() : 0;
-        if (now == 0 || now != accountedBytes) {
-            stalledSinceNanos = System.nanoTime();
-        }
-        shared.inputBuffers().adjust(now - accountedBytes);
-        accountedBytes = now;
-        if (open && !closesWhenWritten && now > 0 && shared.inputBuffers().exceedsLimit()) {
-            end("TRYAGAIN this worker receives more at once than it admits");
-        }
     }
 
     /** Closes the connection after the pending replies and a final error. */
@@ -227,6 +259,7 @@ final class RedisConnection {
         ReplyWriter.write(completed.reply(), completed.version(), target);
         unsentBytes += target.writerIndex() - before;
         scheduleFlush();
+        memory.update();
     }
 
     /** Writes pub/sub messages between the replies. */
@@ -273,7 +306,7 @@ final class RedisConnection {
         out = null;
         writing = true;
         int bytes = chunk.readableBytes();
-        stalledSinceNanos = System.nanoTime();
+        progressed();
         socket.writeMessage(chunk).onComplete(_ -> {
             writing = false;
             unsentBytes -= bytes;
@@ -282,14 +315,6 @@ final class RedisConnection {
             }
             pipeline.advance();
             processInput();
-        });
-    }
-
-    private void after(long millis, Runnable step) {
-        shared.timer().after(millis, () -> {
-            if (open) {
-                step.run();
-            }
         });
     }
 
@@ -307,12 +332,16 @@ final class RedisConnection {
         abort();
     }
 
-    /** Closes the connection if the client has stalled while sending a command or reading a reply. */
+    /** Closes the connection if the client has stalled while sending, reading, or holding memory that others need. */
     void tick(long nowNanos) {
+        if (needsMemory) {
+            applyBackpressure();
+        }
         if (client.blocking().isBlocked() && !writing) {
             stalledSinceNanos = nowNanos;
         }
-        boolean waitsForClient = writing || (decoder.hasPartialCommand() && !paused);
+        boolean holdsMemory = pipeline.isEmpty() && client.transaction().isPresent() && !memory.fits(0);
+        boolean waitsForClient = writing || (!paused && (decoder.hasPartialCommand() || holdsMemory));
         if (waitsForClient
                 && nowNanos - stalledSinceNanos
                         > TimeUnit.MILLISECONDS.toNanos(shared.limits().stalledMillis())) {
@@ -321,7 +350,8 @@ final class RedisConnection {
     }
 
     /** Closes immediately, discarding unsent replies. */
-    void abort() {
+    @Override
+    public void abort() {
         var _ = socket.channelHandlerContext().close();
     }
 
@@ -334,8 +364,7 @@ final class RedisConnection {
     private void closed() {
         if (open) {
             open = false;
-            shared.inputBuffers().adjust(-accountedBytes);
-            accountedBytes = 0;
+            memory.close();
             updatePermits();
             shared.clients().remove(client);
             client.blocking().disconnected();

@@ -23,6 +23,9 @@ import java.util.Set;
 
 /** The transaction handling of one connection: WATCH, MULTI, EXEC, DISCARD and the queued commands. */
 final class Transactions {
+    private static final String NO_MEMORY =
+            "OOM the open transactions and requests of this worker's clients exceed CLIENT_MEMORY; nothing was changed";
+
     private final ClientState client;
     private final KeyCalls calls;
     private final PartitionQueues queues;
@@ -50,21 +53,24 @@ final class Transactions {
     }
 
     /** Inside a transaction UNWATCH has no effect, because EXEC clears all watches anyway. */
-    Reply unwatch() {
+    Reply unwatch(Arguments arguments) {
         Optional<ClientState.Transaction> transaction = client.transaction();
         if (transaction.isPresent()) {
-            return transaction.get().add(Prepared.ofReply(Reply.OK), 0) ? Reply.QUEUED : full(transaction.get());
+            return add(transaction.get(), Prepared.ofReply(Reply.OK), arguments);
         }
         client.end();
         return Reply.OK;
     }
 
-    Reply queue(ClientState.Transaction transaction, CommandSpec<Preparation> spec, Prepared prepared, int bytes) {
+    Reply queue(
+            ClientState.Transaction transaction,
+            CommandSpec<Preparation> spec,
+            Prepared prepared,
+            Arguments arguments) {
         return switch (prepared) {
             case Prepared.Keyed _
             when spec.name().equals("WATCH") -> Errors.failure("ERR WATCH inside MULTI is not allowed");
-            case Prepared.Immediate _, Prepared.Keyed _ ->
-                transaction.add(prepared, bytes) ? Reply.QUEUED : full(transaction);
+            case Prepared.Immediate _, Prepared.Keyed _ -> add(transaction, prepared, arguments);
             case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Deferred _, Prepared.Control _ -> {
                 transaction.abort();
                 yield Errors.failure("ERR " + spec.name() + " is not possible in a transaction here: it is not about"
@@ -73,10 +79,13 @@ final class Transactions {
         };
     }
 
-    private static Reply full(ClientState.Transaction transaction) {
+    private Reply add(ClientState.Transaction transaction, Prepared prepared, Arguments arguments) {
+        Optional<String> error = transaction.add(prepared, arguments);
+        if (error.isEmpty() && (transaction.isAborted() || client.memory().mayKeep())) {
+            return Reply.QUEUED;
+        }
         transaction.abort();
-        return Errors.failure("ERR a transaction has at most " + RedisLimits.MAX_QUEUED + " commands and "
-                + RedisLimits.MAX_QUEUED_BYTES + " bytes");
+        return Errors.failure(error.orElse(NO_MEMORY));
     }
 
     /** Returns the work that reads the revisions of the keys. */
@@ -86,8 +95,12 @@ final class Transactions {
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
         Unit unit = Unit.of(command.arguments());
         List<Bytes> keys = LeaderCommands.storedKeys(unit, client.database());
-        if (!watched.add(partitions, keys.size())) {
+        if (!watched.add(partitions, keys)) {
             throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys");
+        }
+        if (!client.memory().mayKeep()) {
+            watched.fail();
+            throw new CommandException(NO_MEMORY);
         }
         Call call = calls.call(partitions, List.of(command), () -> unit);
         return callback -> queues.add(call, reply -> {
@@ -151,7 +164,8 @@ final class Transactions {
         List<Reply> replies = new ArrayList<>();
         for (Prepared each : commands) {
             switch (each) {
-                case Prepared.Immediate(var reply) -> replies.add(reply.get());
+                case Prepared.Immediate immediate ->
+                    replies.add(immediate.reply().get());
                 case Prepared.Keyed _ -> replies.add(next.next());
                 case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Deferred _, Prepared.Control _ ->
                     throw new IllegalStateException("not in a transaction");

@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -34,6 +35,9 @@ public final class WorkerRedis {
     private static final long TICK_MILLIS = 2_000;
     private static final int ACCEPT_BACKLOG = 1_024;
 
+    /** As in Redis, a vanished client is disconnected after twice the idle time. */
+    private static final int KEEP_ALIVE_PROBES = 3;
+
     private final Vertx vertx;
     private final Context context;
     private final RedisSettings settings;
@@ -55,14 +59,7 @@ public final class WorkerRedis {
             RedisSettings settings,
             CommandMeter meter,
             PositionSource positions) {
-        this(
-                vertx,
-                context,
-                service,
-                settings,
-                meter,
-                positions,
-                RedisLimits.DEFAULT.withReceivingBytes(settings.receivingBytes()));
+        this(vertx, context, service, settings, meter, positions, RedisLimits.DEFAULT);
     }
 
     WorkerRedis(
@@ -76,16 +73,16 @@ public final class WorkerRedis {
         this.vertx = vertx;
         this.context = context;
         this.settings = settings;
+        ClientMemory.Timer delays = (millis, step) -> vertx.setTimer(millis, _ -> step.run());
         this.shared = new RedisConnection.Shared(
                 service,
                 settings,
                 limits,
                 context,
-                (millis, step) -> vertx.setTimer(millis, _ -> step.run()),
+                delays,
                 new ClientRegistry(),
                 new ScanPositions(System::nanoTime, positions),
-                new InputBufferUsage(limits.receivingBytes()),
-                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run())),
+                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
                 meter);
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
@@ -94,13 +91,7 @@ public final class WorkerRedis {
     public Future<Integer> start() {
         Promise<Integer> bound = Promise.promise();
         context.runOnContext(_ -> {
-            NetServer started = vertx.createNetServer(new NetServerOptions()
-                            .setHost(settings.host())
-                            .setPort(settings.port())
-                            .setAcceptBacklog(ACCEPT_BACKLOG)
-                            .setTcpNoDelay(true)
-                            .setTcpKeepAlive(true))
-                    .connectHandler(this::connected);
+            NetServer started = vertx.createNetServer(options()).connectHandler(this::connected);
             server = started;
             started.listen()
                     .onSuccess(_ -> timer = vertx.setPeriodic(
@@ -110,6 +101,19 @@ public final class WorkerRedis {
                     .onComplete(bound);
         });
         return bound.future();
+    }
+
+    private NetServerOptions options() {
+        NetServerOptions options = new NetServerOptions()
+                .setHost(settings.host())
+                .setPort(settings.port())
+                .setAcceptBacklog(ACCEPT_BACKLOG)
+                .setTcpNoDelay(true);
+        options.setTcpKeepAlive(true)
+                .setTcpKeepAliveIdleSeconds(settings.keepAliveSeconds())
+                .setTcpKeepAliveIntervalSeconds(Math.ceilDiv(settings.keepAliveSeconds(), KEEP_ALIVE_PROBES))
+                .setTcpKeepAliveCount(KEEP_ALIVE_PROBES);
+        return options;
     }
 
     private String cannotListen(Throwable cause) {

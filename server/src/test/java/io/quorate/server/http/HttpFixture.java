@@ -1,5 +1,6 @@
 package io.quorate.server.http;
 
+import io.quorate.core.port.ClientMemory;
 import io.quorate.server.http.controller.ControllerHttp;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.RequestMeter;
@@ -48,6 +49,14 @@ final class HttpFixture implements AutoCloseable {
     }
 
     int worker(FakeWorkerService fake, HttpSettings settings) {
+        return worker(fake, settings, memory(64 << 20));
+    }
+
+    ClientMemory memory(long bytes) {
+        return new ClientMemory(bytes, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
+    }
+
+    int worker(FakeWorkerService fake, HttpSettings settings, ClientMemory memory) {
         Context context = ((io.vertx.core.internal.VertxInternal) vertx).createEventLoopContext();
         workerLoop = context;
         WorkerHttp http = new WorkerHttp(
@@ -55,6 +64,7 @@ final class HttpFixture implements AutoCloseable {
                 context,
                 fake,
                 settings,
+                memory,
                 () -> "quorate_up 1\n",
                 meter,
                 cursor -> cursor == 7

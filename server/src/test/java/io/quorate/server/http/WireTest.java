@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Connection handling for clients that are fast, slow, demanding or disconnected. */
 class WireTest {
-    private static final HttpSettings.Limit QUICK = new HttpSettings.Limit(10_000, 64L << 20, 300, 300, 300);
+    private static final HttpSettings.Limit QUICK = new HttpSettings.Limit(10_000, 300, 300, 300);
 
     private final HttpFixture fixture = new HttpFixture();
     private final FakeWorkerService worker = new FakeWorkerService("w1");
@@ -133,8 +133,7 @@ class WireTest {
 
     @Test
     void bodiesBeyondTheBudgetAreRejectedUntilOthersComplete() throws IOException {
-        HttpSettings.Limit tight = new HttpSettings.Limit(100, 6_000, 60_000, 60_000, 60_000);
-        int port = fixture.worker(worker, HttpFixture.settings().withLimits(tight));
+        int port = fixture.worker(worker, HttpFixture.settings(), fixture.memory(4_000));
         try (RawConnection first = new RawConnection(port)) {
             first.send(head("PUT", "/kv/a") + "Content-Length: 4000\r\n\r\n" + "x".repeat(3_999));
             Waiting.until(
@@ -147,8 +146,7 @@ class WireTest {
 
     @Test
     void aTruncatedBodyIsNeverStoredAndReleasesItsBudget() throws IOException {
-        HttpSettings.Limit tight = new HttpSettings.Limit(100, 5_000, 60_000, 60_000, 60_000);
-        int port = fixture.worker(worker, HttpFixture.settings().withLimits(tight));
+        int port = fixture.worker(worker, HttpFixture.settings(), fixture.memory(3_400));
         for (int i = 0; i < 5; i++) {
             try (RawConnection cut = new RawConnection(port)) {
                 cut.send(head("PUT", "/kv/a") + "Content-Length: 4000\r\n\r\n" + "x".repeat(3_999));
@@ -203,7 +201,7 @@ class WireTest {
 
     @Test
     void connectionsBeyondTheLimitAreClosedAndLaterOnesServed() throws IOException {
-        HttpSettings.Limit two = new HttpSettings.Limit(2, 1 << 20, 60_000, 60_000, 60_000);
+        HttpSettings.Limit two = new HttpSettings.Limit(2, 60_000, 60_000, 60_000);
         int port = fixture.worker(worker, HttpFixture.settings().withLimits(two));
         List<RawConnection> open = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
@@ -246,6 +244,7 @@ class WireTest {
                 context,
                 worker,
                 HttpFixture.settings(),
+                fixture.memory(1 << 20),
                 () -> "",
                 (_, _, _, _) -> {},
                 _ -> java.util.Optional.empty());

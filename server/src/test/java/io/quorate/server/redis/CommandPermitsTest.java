@@ -6,11 +6,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class CommandPermitsTest {
     private final Deque<Runnable> turns = new ArrayDeque<>();
-    private final CommandPermits permits = new CommandPermits(2, turns::addLast);
+    private final Deque<Runnable> timers = new ArrayDeque<>();
+    private final CommandPermits permits = new CommandPermits(2, turns::addLast, (_, step) -> timers.addLast(step));
     private final List<String> called = new ArrayList<>();
 
     private void comes(String name) {
@@ -55,5 +57,23 @@ class CommandPermitsTest {
         permits.adjust(-1);
         runTurns();
         assertThat(called).containsExactly("has closed", "b");
+    }
+
+    @Test
+    void dispatchingPausesOnceItCrowdsOutOtherWork() {
+        long millis = 1_000_000;
+        long now = System.nanoTime();
+        for (int command = 0; command < 100; command++, now += 10 * millis) {
+            permits.charge(now, now + 5 * millis);
+        }
+        assertThat(permits.isFull()).isFalse();
+
+        permits.charge(now, now + 15 * millis);
+        permits.charge(now + 15 * millis, now + 30 * millis);
+        assertThat(permits.isFull()).isTrue();
+        AtomicBoolean hasResumed = new AtomicBoolean();
+        permits.await(() -> hasResumed.set(true));
+        timers.removeFirst().run();
+        assertThat(hasResumed).isTrue();
     }
 }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A Redis connection without a socket, which captures the replies. */
-final class FakeConnection implements Subscriber.Output {
+final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
     static final ScriptEngine SCRIPTS = new LuaEngine();
     static final RedisSettings SETTINGS = settings(7_001, false, false, AccessService.OPEN);
 
@@ -53,6 +54,16 @@ final class FakeConnection implements Subscriber.Output {
 
     static RedisSettings settings(
             int port, boolean strictMultikey, boolean allowFlush, AccessService access, SharedState shared) {
+        return settings(port, strictMultikey, allowFlush, access, shared, new ClientMemory(1 << 28, (_, _) -> {}));
+    }
+
+    static RedisSettings settings(
+            int port,
+            boolean strictMultikey,
+            boolean allowFlush,
+            AccessService access,
+            SharedState shared,
+            ClientMemory memory) {
         return new RedisSettings(
                 "127.0.0.1",
                 port,
@@ -61,7 +72,8 @@ final class FakeConnection implements Subscriber.Output {
                 1 << 20,
                 strictMultikey,
                 allowFlush,
-                1 << 26,
+                60,
+                memory,
                 _ -> {},
                 access,
                 _ -> Optional.empty(),
@@ -78,19 +90,23 @@ final class FakeConnection implements Subscriber.Output {
             fetchedCursors.add(address);
             callback.accept(new PositionSource.Result.Known(positionElsewhere));
         });
+        ClientMemory.Account memory = settings.memory().open(this);
         client = new ClientState(
                 registry.next(),
                 "127.0.0.1:50000",
                 "127.0.0.1:7001",
                 registry,
-                caller -> new Cluster(cluster, settings, caller, (_, step) -> timers.addLast(step), broken::add),
+                caller -> new Cluster(
+                        cluster, settings, caller, (_, step) -> timers.addLast(step), () -> true, broken::add),
                 positions,
+                memory,
                 this);
         registry.add(client);
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
                 client.cluster(),
                 client.ackTracker(),
+                memory,
                 () -> true,
                 answered -> ReplyWriter.write(answered.reply(), answered.version(), out));
         dispatcher = new CommandDispatcher(client, pipeline, (family, outcome, nanos) -> {
@@ -152,6 +168,11 @@ final class FakeConnection implements Subscriber.Output {
     @Override
     public void abort() {
         isAborted = true;
+    }
+
+    @Override
+    public long heldBytes() {
+        return 0;
     }
 
     boolean isEnded() {

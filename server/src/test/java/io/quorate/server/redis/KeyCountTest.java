@@ -25,7 +25,12 @@ class KeyCountTest {
     private final Deque<Runnable> timers = new ArrayDeque<>();
     private final List<Optional<List<Count>>> results = new ArrayList<>();
     private final Cluster cluster = new Cluster(
-            keyspace, FakeConnection.SETTINGS, () -> Caller.ANONYMOUS, (_, step) -> timers.addLast(step), failure -> {
+            keyspace,
+            FakeConnection.SETTINGS,
+            () -> Caller.ANONYMOUS,
+            (_, step) -> timers.addLast(step),
+            () -> true,
+            failure -> {
                 throw failure;
             });
     private long nanos;
@@ -80,7 +85,7 @@ class KeyCountTest {
     void aFailedCountReturnsThePreviousOne() {
         keyspace.store("a", "1");
         ask();
-        keyspace.nextScans.add(new ScanOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
+        keyspace.nextScans.add(new ScanOutcome.NotServed(Problem.NOT_READY, "two are away"));
         ask();
         assertThat(results).containsExactly(ONE, ONE);
     }

@@ -77,8 +77,9 @@ class RedisAuditTest {
                 "127.0.0.1:50000",
                 "127.0.0.1:7001",
                 new ClientRegistry(),
-                caller -> new Cluster(new FakeKeyspace(), settings, caller, (_, _) -> {}, _ -> {}),
+                caller -> new Cluster(new FakeKeyspace(), settings, caller, (_, _) -> {}, () -> true, _ -> {}),
                 new ScanPositions(System::nanoTime, (_, _, _) -> {}),
+                settings.memory().open(new FakeConnection(new FakeKeyspace())),
                 new FakeConnection(new FakeKeyspace()));
 
         client.authenticateByCertificate("ann");

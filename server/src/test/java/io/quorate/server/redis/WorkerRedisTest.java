@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.server.http.Waiting;
 import io.quorate.server.redis.execution.RedisLimits;
@@ -28,24 +29,31 @@ import org.junit.jupiter.api.Test;
 /** The Redis server on a real socket: fragmented commands, pipelining, limits and disconnection. */
 class WorkerRedisTest {
     private static final int FRAME_BYTES = 64 << 10;
-    private static final RedisLimits LIMITS =
-            new RedisLimits(3, FRAME_BYTES, 96 << 10, 6, 8, 64 << 10, 4, 32 << 10, 60_000);
+    private static final RedisLimits LIMITS = new RedisLimits(3, FRAME_BYTES, 6, 8, 64 << 10, 4, 32 << 10, 60_000);
 
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final Vertx vertx = Vertx.vertx();
     private final Context context = ((VertxInternal) vertx).createEventLoopContext();
-    private final WorkerRedis server = new WorkerRedis(
-            vertx,
-            context,
-            cluster,
-            FakeConnection.settings(0, false, false, AccessService.OPEN),
-            CommandMeter.NONE,
-            (_, _, _) -> {},
-            LIMITS);
+    private ClientMemory memory;
+    private WorkerRedis server;
     private int port;
 
     @BeforeEach
     void start() throws Exception {
+        start(1 << 28);
+    }
+
+    private void start(long memoryBytes) throws Exception {
+        memory = new ClientMemory(memoryBytes, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
+        server = new WorkerRedis(
+                vertx,
+                context,
+                cluster,
+                FakeConnection.settings(
+                        0, false, false, AccessService.OPEN, new FakePeers().add("w1", FakeConnection.SCRIPTS), memory),
+                CommandMeter.NONE,
+                (_, _, _) -> {},
+                LIMITS);
         port = server.start().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
@@ -180,17 +188,49 @@ class WorkerRedisTest {
     }
 
     @Test
-    void bufferedInputIsLimitedAcrossConnections() throws IOException {
-        String unfinished = "*2\r\n$4\r\nECHO\r\n$60000\r\n" + "x".repeat(50_000);
+    void partialCommandsBeyondTheClientMemoryAreCompletedInTurn() throws Exception {
+        start(80 << 10);
+        String unfinished = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$50002\r\n" + "x".repeat(50_000);
         try (Socket first = connect();
-                Socket second = connect()) {
+                Socket second = connect();
+                Socket small = connect()) {
             send(first, unfinished);
             send(second, unfinished);
-            String reported = second.getInputStream().read() == '-' ? receiveAll(second) : "";
-            assertThat(reported).isEqualTo("TRYAGAIN this worker receives more at once than it admits\r\n");
-        } catch (java.net.SocketTimeoutException e) {
-            throw new AssertionError("neither connection was closed", e);
+            Waiting.until(() -> memory.usage().bytes() > 80 << 10);
+            send(small, "PING\r\n");
+            assertThat(receive(small, 7)).isEqualTo("+PONG\r\n");
+            send(first, "xx\r\n");
+            send(second, "xx\r\n");
+            assertThat(receive(first, 5) + receive(second, 5)).isEqualTo("+OK\r\n+OK\r\n");
+            Waiting.until(() -> memory.usage().bytes() == 0);
         }
+    }
+
+    @Test
+    void aTransactionBeyondTheClientMemoryIsDiscarded() throws Exception {
+        start(80 << 10);
+        String set = "SET k " + "x".repeat(45_000) + "\r\n";
+        try (Socket socket = connect()) {
+            send(socket, "MULTI\r\n" + set.repeat(3) + "EXEC\r\nQUIT\r\n");
+            assertThat(receiveAll(socket))
+                    .startsWith("+OK\r\n+QUEUED\r\n+QUEUED\r\n-OOM ")
+                    .contains("\r\n-EXECABORT ");
+        }
+        assertThat(cluster.runs).isEmpty();
+    }
+
+    @Test
+    void aReadWhoseReplyDoesNotFitRunsAgainInItsTurn() throws Exception {
+        start(80 << 10);
+        cluster.store("k", "v".repeat(50_000));
+        try (Socket holder = connect();
+                Socket reader = connect()) {
+            send(holder, "MULTI\r\nSET other " + "x".repeat(50_000) + "\r\n");
+            assertThat(receive(holder, 14)).isEqualTo("+OK\r\n+QUEUED\r\n");
+            send(reader, "GET k\r\nQUIT\r\n");
+            assertThat(receiveAll(reader)).isEqualTo("$50000\r\n" + "v".repeat(50_000) + "\r\n+OK\r\n");
+        }
+        assertThat(cluster.runs).hasSize(2);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.netty.channel.ChannelPipeline;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.port.AdminRequest.Forget;
 import io.quorate.core.port.BackupService;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.http.controller.AdminApi.Forgotten;
 import io.quorate.server.http.controller.Dispatcher.Route;
@@ -44,6 +45,8 @@ import java.util.function.Supplier;
  * and receives their callbacks. {@link #routes} lists every operation.
  */
 public final class ControllerHttp {
+    private static final long CLIENT_MEMORY_BYTES = 64L << 20;
+
     /** The size limit for a response from another node: the largest value as JSON, or the largest partition map. */
     private static final long MAX_UPSTREAM_RESPONSE_BYTES = 64L << 20;
 
@@ -104,7 +107,8 @@ public final class ControllerHttp {
         this.context = context;
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
         Dispatcher table = new Dispatcher(routes());
-        this.listener = new HttpListener(vertx, context, settings, table::permission, table::dispatch, meter);
+        var memory = new ClientMemory(CLIENT_MEMORY_BYTES, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
+        this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
     }
 
     private List<Route> routes() {

@@ -39,10 +39,11 @@ final class BodyReader {
         }
         if (reservedBytes + chunk.length() > limitBytes) {
             reject(tooLarge.get());
-        } else if (!exchange.budget().reserve(chunk.length())) {
-            reject(ProblemException.of(
-                    Problem.OVERLOADED,
-                    "Too many request bodies are in flight. The request was not applied; retry it."));
+        } else if (!exchange.connection().receiving(reservedBytes + chunk.length())) {
+            reject(
+                    ProblemException.of(
+                            Problem.OVERLOADED,
+                            "The requests and responses of this node's clients exceed CLIENT_MEMORY. The request was not applied; retry it."));
         } else {
             reservedBytes += chunk.length();
             received = received == null ? chunk : received.appendBuffer(chunk);
@@ -58,8 +59,8 @@ final class BodyReader {
     }
 
     private void abort() {
-        release();
         aborted = true;
+        release();
     }
 
     private void reject(ProblemException rejection) {
@@ -68,7 +69,7 @@ final class BodyReader {
     }
 
     private void release() {
-        exchange.budget().release(reservedBytes);
+        exchange.connection().received();
         reservedBytes = 0;
         if (aborted) {
             received = null;

@@ -2,6 +2,7 @@ package io.quorate.server.http.exchange;
 
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
+import io.quorate.core.port.ClientMemory;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The state of one client connection: its cached identity, the deadline for the client's next step (send a request,
  * send a body, or read a response), and the unsent response bytes that trigger backpressure.
  */
-final class ClientConnection {
+final class ClientConnection implements ClientMemory.Holder {
     /** Above this many unsent bytes, the client's further requests are paused. */
     private static final long CONGESTED_BYTES = 256 << 10;
 
@@ -22,6 +23,7 @@ final class ClientConnection {
 
     private final Runnable abort;
     private final HttpSettings.Limit limits;
+    private final ClientMemory.Account memory;
     private final Queue<Runnable> waiting = new ArrayDeque<>(1);
     private Optional<Credentials> cachedCredentials = Optional.empty();
     private final Caller anonymous;
@@ -30,18 +32,45 @@ final class ClientConnection {
     private boolean hasDeadline;
     private long phase;
     private long deadlineNanos;
+    private long receivedBytes;
     private long unsentBytes;
 
     /**
      * @param abort closes the connection without flushing
      * @param source the client's address
      */
-    ClientConnection(Runnable abort, HttpSettings.Limit limits, String source) {
+    ClientConnection(Runnable abort, HttpSettings.Limit limits, ClientMemory memory, String source) {
+        this.memory = memory.open(this);
         this.abort = abort;
         this.anonymous = Caller.anonymous(source);
         this.caller = anonymous;
         this.limits = limits;
         awaitRequest();
+    }
+
+    @Override
+    public long heldBytes() {
+        return receivedBytes + unsentBytes;
+    }
+
+    @Override
+    public void abort() {
+        abort.run();
+    }
+
+    void closed() {
+        memory.close();
+    }
+
+    /** Counts the part of a body that has arrived; returns whether there is memory for it. */
+    boolean receiving(long bodyBytes) {
+        receivedBytes = bodyBytes;
+        return memory.mayKeep();
+    }
+
+    void received() {
+        receivedBytes = 0;
+        memory.update();
     }
 
     Caller anonymous() {
@@ -93,6 +122,7 @@ final class ClientConnection {
         long writePhase = phase;
         written.onComplete(done -> {
             unsentBytes -= bytes;
+            memory.update();
             if (writePhase == phase && unsentBytes > 0) {
                 deadlineNanos = after(limits.writeMillis());
             } else if (writePhase == phase) {
@@ -102,6 +132,7 @@ final class ClientConnection {
                 waiting.remove().run();
             }
         });
+        memory.update();
     }
 
     boolean isCongested() {

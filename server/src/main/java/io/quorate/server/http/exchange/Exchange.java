@@ -50,7 +50,7 @@ public final class Exchange {
     private final HttpServerResponse response;
     private final RequestTarget target;
     private final ClientConnection connection;
-    private final BodyBudget budget;
+
     private final RequestMeter meter;
     private final long startedNanos = System.nanoTime();
     private String route = "other";
@@ -61,17 +61,13 @@ public final class Exchange {
     private Runnable bodyArrived = () -> {};
     private @Nullable AccessService access;
 
-    Exchange(
-            HttpServerRequest request,
-            RequestTarget target,
-            ClientConnection connection,
-            BodyBudget budget,
-            RequestMeter meter) {
+    Exchange(HttpServerRequest request, RequestTarget target, ClientConnection connection, RequestMeter meter) {
+
         this.request = request;
         this.response = request.response();
         this.target = target;
         this.connection = connection;
-        this.budget = budget;
+
         this.meter = meter;
         if (method().equals("GET") || method().equals("HEAD")) {
             // Some caches store responses without Cache-Control for minutes, and revisions repeat across clusters.
@@ -159,8 +155,8 @@ public final class Exchange {
                 .pipeline();
     }
 
-    BodyBudget budget() {
-        return budget;
+    ClientConnection connection() {
+        return connection;
     }
 
     /** Sets the route label for metrics. */

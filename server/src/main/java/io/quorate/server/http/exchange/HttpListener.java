@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.port.ClientMemory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,7 +44,7 @@ public final class HttpListener {
     private final RequestMeter meter;
     private final OriginRules origins;
     private final AuthFilter authFilter;
-    private final BodyBudget budget;
+    private final ClientMemory memory;
     private final IdentityHashMap<HttpConnection, ClientConnection> connections = new IdentityHashMap<>();
 
     private @Nullable HttpServer server;
@@ -54,6 +55,7 @@ public final class HttpListener {
             Vertx vertx,
             Context context,
             HttpSettings settings,
+            ClientMemory memory,
             Function<Exchange, Permission> permissions,
             Consumer<Exchange> routes,
             RequestMeter meter) {
@@ -64,7 +66,7 @@ public final class HttpListener {
         this.meter = meter;
         this.origins = new OriginRules(settings.allowedHosts());
         this.authFilter = new AuthFilter(settings.access(), settings.certificates(), permissions);
-        this.budget = new BodyBudget(settings.limits().maxBufferedBytes());
+        this.memory = memory;
     }
 
     /** Starts listening. Completes with the port, or fails with a message for the operator. */
@@ -124,13 +126,16 @@ public final class HttpListener {
             connection.close();
             return;
         }
-        connections.put(
-                connection,
-                new ClientConnection(
-                        () -> abort(connection),
-                        settings.limits(),
-                        String.valueOf(connection.remoteAddress().hostAddress())));
-        connection.closeHandler(closed -> connections.remove(connection));
+        ClientConnection client = new ClientConnection(
+                () -> abort(connection),
+                settings.limits(),
+                memory,
+                String.valueOf(connection.remoteAddress().hostAddress()));
+        connections.put(connection, client);
+        connection.closeHandler(_ -> {
+            connections.remove(connection);
+            client.closed();
+        });
         if (connection instanceof HttpServerConnection netty) {
             ChannelPipeline pipeline = netty.channelHandlerContext().pipeline();
             settings.connectionHook().accept(pipeline);
@@ -171,7 +176,7 @@ public final class HttpListener {
         connection.awaitServer();
         addDate(request.response());
         RequestTarget target = RequestTarget.of(request.uri());
-        Exchange exchange = new Exchange(request, target, connection, budget, meter);
+        Exchange exchange = new Exchange(request, target, connection, meter);
         exchange.runGuarded(() -> {
             origins.check(request, target);
             authFilter.admit(exchange, request, connection, () -> routes.accept(exchange));

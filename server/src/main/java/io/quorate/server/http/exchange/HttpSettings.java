@@ -95,17 +95,6 @@ public record HttpSettings(
                 certificates);
     }
 
-    /** Sets the limit on buffered request bodies, raised if necessary to fit the largest valid body. */
-    public HttpSettings withMaxBufferedBytes(long bytes) {
-        Limit other = new Limit(
-                limits.maxConnections(),
-                Math.max(bytes, maxJsonBodyBytes()),
-                limits.idleMillis(),
-                limits.bodyMillis(),
-                limits.writeMillis());
-        return withLimits(other);
-    }
-
     /** Returns the size of the largest valid JSON body: a maximum-size value with every byte escaped. */
     public int maxJsonBodyBytes() {
         return (int)
@@ -116,13 +105,12 @@ public record HttpSettings(
      * Resource limits for clients.
      *
      * @param maxConnections further connections are closed immediately
-     * @param maxBufferedBytes the total size of bodies being received; further requests get 503
      * @param idleMillis the timeout for receiving the headers of the next request
      * @param bodyMillis the timeout for receiving a body
      * @param writeMillis the timeout for the client to read a response
      */
-    public record Limit(int maxConnections, long maxBufferedBytes, long idleMillis, long bodyMillis, long writeMillis) {
-        public static final Limit DEFAULT = new Limit(10_000, 64L << 20, 75_000, 30_000, 60_000);
+    public record Limit(int maxConnections, long idleMillis, long bodyMillis, long writeMillis) {
+        public static final Limit DEFAULT = new Limit(10_000, 75_000, 30_000, 60_000);
 
         /** Fits a percent-encoded key of the maximum size, plus parameters. */
         static final int MAX_REQUEST_LINE_BYTES = 3 * Limits.MAX_KEY_BYTES + 8_192;

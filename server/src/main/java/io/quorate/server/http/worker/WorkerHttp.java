@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
@@ -74,6 +75,7 @@ public final class WorkerHttp {
             Context context,
             WorkerService service,
             HttpSettings settings,
+            ClientMemory memory,
             Supplier<String> scrape,
             RequestMeter meter,
             LongFunction<Optional<Bytes>> scanPositions) {
@@ -89,7 +91,7 @@ public final class WorkerHttp {
         this.scanPositions = scanPositions;
         this.map = new MapHandler(service::map, settings.access());
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
-        this.listener = new HttpListener(vertx, context, settings, WorkerHttp::permission, this::route, meter);
+        this.listener = new HttpListener(vertx, context, settings, memory, WorkerHttp::permission, this::route, meter);
     }
 
     /** Starts listening. Completes with the port, or fails with a message for the operator. */

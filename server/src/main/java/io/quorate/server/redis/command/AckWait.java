@@ -90,7 +90,9 @@ final class AckWait {
         }
         if (inFlight == 0) {
             remaining.clear();
-            if (remainingMillis() > 0 && ackTracker.all().stream().anyMatch(this::needsMoreAcks)) {
+            if (remainingMillis() > 0
+                    && cluster.isOpen()
+                    && ackTracker.all().stream().anyMatch(this::needsMoreAcks)) {
                 cluster.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::start);
             } else {
                 callback.accept(minAcks());

@@ -73,19 +73,21 @@ final class AuthCommands {
         AccessService access = client.settings().access();
         return new Prepared.Authentication(
                 protocol,
-                callback -> access.authenticate(
-                        credentials,
-                        client.address(),
-                        result -> callback.accept(
-                                switch (result) {
-                                    case AuthResult.Authenticated(Caller caller) -> {
-                                        client.caller(caller);
-                                        yield (caller.isAnonymous() ? onAnonymous : onSuccess).get();
-                                    }
-                                    case AuthResult.InvalidCredentials _ -> WRONG;
-                                    case AuthResult.Busy _ -> BUSY;
-                                    case AuthResult.NotReady _ -> NOT_READY;
-                                })));
+                callback -> client.cluster()
+                        .<AuthResult>retrying(
+                                client.settings().commandTimeoutMillis(),
+                                (_, done) -> access.authenticate(credentials, client.address(), done),
+                                AuthResult.Busy.class::isInstance,
+                                result -> callback.accept(
+                                        switch (result) {
+                                            case AuthResult.Authenticated(Caller caller) -> {
+                                                client.caller(caller);
+                                                yield (caller.isAnonymous() ? onAnonymous : onSuccess).get();
+                                            }
+                                            case AuthResult.InvalidCredentials _ -> WRONG;
+                                            case AuthResult.Busy _ -> BUSY;
+                                            case AuthResult.NotReady _ -> NOT_READY;
+                                        })));
     }
 
     private static Credentials credentials(Bytes user, Bytes secret) {

@@ -12,8 +12,10 @@ import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -26,26 +28,19 @@ final class CatalogCommands {
     }
 
     private static Prepared command(Arguments arguments, ClientState client) throws CommandException {
-        if (arguments.count() == 1) {
-            return new Prepared.Immediate(() -> infos(CommandTable.all()));
-        }
-        return switch (arguments.keyword(1)) {
-            case "COUNT" ->
-                new Prepared.Immediate(() -> new Reply.Int(CommandTable.all().size()));
-            case "LIST" -> {
-                Predicate<CommandSpec<Preparation>> wanted = listed(arguments);
-                yield new Prepared.Immediate(() -> new Reply.Array(CommandTable.all().stream()
-                        .filter(wanted)
-                        .map(spec -> Reply.bulk(lower(spec)))
-                        .toList()));
-            }
-            case "GETKEYS" -> Prepared.ofReply(keys(arguments));
-            case "DOCS" -> new Prepared.Immediate(() -> docs(named(arguments.from(2))));
-            case "INFO" ->
-                new Prepared.Immediate(
-                        () -> arguments.count() == 2 ? infos(CommandTable.all()) : infosOf(arguments.from(2)));
-            default -> throw Errors.subcommand("COMMAND", arguments.at(1));
-        };
+        return Prepared.ofReply(
+                switch (arguments.count() == 1 ? "INFO" : arguments.keyword(1)) {
+                    case "COUNT" -> new Reply.Int(CommandTable.all().size());
+                    case "LIST" ->
+                        new Reply.Array(CommandTable.all().stream()
+                                .filter(listed(arguments))
+                                .map(spec -> Reply.bulk(lower(spec)))
+                                .toList());
+                    case "GETKEYS" -> keys(arguments);
+                    case "DOCS" -> docs(named(arguments.from(2)));
+                    case "INFO" -> arguments.count() <= 2 ? infos(CommandTable.all()) : infosOf(arguments.from(2));
+                    default -> throw Errors.subcommand("COMMAND", arguments.at(1));
+                });
     }
 
     private static Reply keys(Arguments arguments) throws CommandException {
@@ -106,6 +101,7 @@ final class CatalogCommands {
         return names.stream()
                 .map(name -> CommandTable.find(Arguments.keyword(name)))
                 .flatMap(Optional::stream)
+                .distinct()
                 .toList();
     }
 
@@ -130,9 +126,10 @@ final class CatalogCommands {
 
     private static Reply infosOf(List<Bytes> names) {
         List<Reply> infos = new ArrayList<>();
+        Map<String, Reply> known = new HashMap<>();
         for (Bytes name : names) {
             infos.add(CommandTable.find(Arguments.keyword(name))
-                    .map(CatalogCommands::info)
+                    .map(spec -> known.computeIfAbsent(spec.name(), _ -> info(spec)))
                     .orElse(Reply.NULL));
         }
         return new Reply.Array(infos);

@@ -10,9 +10,9 @@ import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.peers.PeerQueries;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -104,17 +104,19 @@ public final class ClientCommands {
             throw Errors.notAllowed("client|list");
         }
         if (arguments.count() > 3 && arguments.keyword(2).equals("ID")) {
-            Set<Long> ids = new HashSet<>();
+            Set<Long> ids = new TreeSet<>();
             for (Bytes given : arguments.from(3)) {
                 ids.add(Arguments.number(given).orElseThrow(() -> new CommandException("ERR Invalid client ID")));
             }
-            return new Prepared.Immediate(
-                    () -> new Reply.Verbatim(lines(client.registry(), each -> ids.contains(each.id()))));
+            return Prepared.ofReply(new Reply.Verbatim(ids.stream()
+                    .flatMap(id -> client.registry().find(id).stream())
+                    .map(ClientState::line)
+                    .collect(Collectors.joining())));
         }
         List<Bytes> type = type(arguments);
         Supplier<String> own = () -> lines(client.registry(), ofType(type));
         if (!client.cluster().isUpgraded()) {
-            return new Prepared.Immediate(() -> new Reply.Verbatim(own.get()));
+            return Prepared.ofReply(new Reply.Verbatim(own.get()));
         }
         return Prepared.deferredReply(callback -> client.settings()
                 .shared()

@@ -9,14 +9,20 @@ import java.util.function.LongSupplier;
 
 /** The clients of a worker and their shared state. Confined to the event loop. */
 public final class ClientRegistry {
-    /** The maximum number of concurrent cluster-wide scans. */
-    static final int MAX_LISTINGS = 4;
+    /** The concurrent scans of all keys. Each buffers pages of all partitions. */
+    private static final int MAX_LISTINGS = 4;
+
+    /** The concurrent scans of one page, of which a leader admits as many. */
+    private static final int MAX_PAGES = 16;
+
+    final ScanQueue listings = new ScanQueue(MAX_LISTINGS);
+    final ScanQueue pages = new ScanQueue(MAX_PAGES);
 
     private final Map<Long, ClientState> clients = new TreeMap<>();
     private final KeyCount keyCount = new KeyCount(System::nanoTime);
     private final SlowLog slowLog;
     private final AtomicInteger blocked = new AtomicInteger();
-    private int listings;
+
     private long opened;
     private long commands;
 
@@ -40,6 +46,8 @@ public final class ClientRegistry {
 
     public void remove(ClientState client) {
         clients.remove(client.id());
+        listings.disconnected(client);
+        pages.disconnected(client);
     }
 
     Collection<ClientState> all() {
@@ -61,19 +69,6 @@ public final class ClientRegistry {
 
     public void countCommand() {
         commands++;
-    }
-
-    /** Tries to admit a cluster-wide scan. On success, the caller must later call {@link #listingEnded}. */
-    boolean beginListing() {
-        if (listings >= MAX_LISTINGS) {
-            return false;
-        }
-        listings++;
-        return true;
-    }
-
-    void listingEnded() {
-        listings--;
     }
 
     public SlowLog slowLog() {

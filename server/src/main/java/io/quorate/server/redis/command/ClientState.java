@@ -4,11 +4,15 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.port.ClientMemory;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Errors;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
+import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import io.quorate.server.redis.pubsub.Subscriber;
 import io.quorate.server.redis.pubsub.Subscriptions;
@@ -27,11 +31,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one connection: identity, client metadata and the open transaction. Confined to the event loop. */
 public final class ClientState {
+    /** The memory of a watched key or a queued command, in addition to its arguments. */
+    private static final int ENTRY_BYTES = 128;
+
     /** The keys watched for the next transaction. */
     public static final class Watched {
         private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
         private final Set<Integer> partitions = new LinkedHashSet<>();
         private int requested;
+        private long memoryBytes;
         private boolean failed;
 
         public Set<Integer> partitions() {
@@ -39,12 +47,14 @@ public final class ClientState {
         }
 
         /** Counts keys whose revisions have been requested; returns false if there are too many. */
-        public boolean add(Set<Integer> inPartitions, int keys) {
-            if (requested + keys > RedisLimits.MAX_WATCHED) {
+        public boolean add(Set<Integer> inPartitions, List<Bytes> keys) {
+            if (requested + keys.size() > RedisLimits.MAX_WATCHED) {
                 return false;
             }
             partitions.addAll(inPartitions);
-            requested += keys;
+            requested += keys.size();
+            memoryBytes +=
+                    keys.stream().mapToLong(key -> key.length() + ENTRY_BYTES).sum();
             return true;
         }
 
@@ -66,33 +76,47 @@ public final class ClientState {
     public static final class Transaction {
         private final List<Prepared> commands = new ArrayList<>();
         private long bytes;
+        private long replyBytes;
+        private long memoryBytes;
         private boolean aborted;
 
         public List<Prepared> commands() {
             return commands;
         }
 
-        /** The size of the queued commands. */
-        public int bytes() {
-            return (int) Math.min(bytes, RedisLimits.MAX_QUEUED_BYTES);
-        }
-
         public boolean isAborted() {
             return aborted;
         }
 
+        /** Also frees the commands, none of which will run. */
         public void abort() {
             aborted = true;
+            commands.clear();
+            memoryBytes = 0;
         }
 
-        /** Queues a command; returns false if the transaction would exceed its limits. */
-        public boolean add(Prepared command, int commandBytes) {
-            bytes += commandBytes;
-            boolean fits = commands.size() < RedisLimits.MAX_QUEUED && bytes <= RedisLimits.MAX_QUEUED_BYTES;
-            if (fits) {
-                commands.add(command);
+        /** Queues a command, or returns the error for the limit that it exceeds. */
+        public Optional<String> add(Prepared command, Arguments arguments) {
+            if (aborted) {
+                return Optional.empty();
             }
-            return fits;
+            long commandBytes =
+                    arguments.argv().stream().mapToLong(Bytes::length).sum();
+            long knownBytes = command instanceof Prepared.Immediate immediate ? immediate.replyBytes() : 0;
+            commands.add(command);
+            bytes += commandBytes;
+            replyBytes += knownBytes;
+            memoryBytes +=
+                    commandBytes + knownBytes + ENTRY_BYTES + (long) arguments.count() * CommandDecoder.ARGUMENT_BYTES;
+            if (commands.size() > RedisLimits.MAX_QUEUED
+                    || bytes > RedisLimits.MAX_QUEUED_BYTES
+                    || memoryBytes > RedisLimits.MAX_QUEUED_MEMORY_BYTES) {
+                return Optional.of("ERR a transaction has at most " + RedisLimits.MAX_QUEUED + " commands and "
+                        + RedisLimits.MAX_QUEUED_BYTES + " bytes");
+            }
+            return replyBytes > Budget.MAX_READ_BYTES
+                    ? Optional.of("ERR the replies of a transaction have at most " + Budget.MAX_READ_BYTES + " bytes")
+                    : Optional.empty();
         }
     }
 
@@ -103,6 +127,7 @@ public final class ClientState {
     private final Cluster cluster;
     private final RedisSettings settings;
     private final ScanPositions positions;
+    private final ClientMemory.Account memory;
     private final Subscriber subscriber;
     private final BlockingState blocking;
     private final long startNanos = System.nanoTime();
@@ -126,6 +151,7 @@ public final class ClientState {
             ClientRegistry registry,
             Function<Supplier<Caller>, Cluster> cluster,
             ScanPositions positions,
+            ClientMemory.Account memory,
             Subscriber.Output output) {
         this.id = id;
         this.remote = remote;
@@ -134,6 +160,7 @@ public final class ClientState {
         this.cluster = cluster.apply(this::caller);
         this.settings = this.cluster.settings();
         this.positions = positions;
+        this.memory = memory;
         this.blocking = new BlockingState(registry);
         this.subscriber = new Subscriber(output, this::permissions);
         this.caller = Caller.anonymous(address());
@@ -267,6 +294,15 @@ public final class ClientState {
 
     public Optional<Transaction> transaction() {
         return Optional.ofNullable(transaction);
+    }
+
+    /** The memory of the watched keys and the open transaction. */
+    public long transactionBytes() {
+        return watched.memoryBytes + (transaction == null ? 0 : transaction.memoryBytes);
+    }
+
+    public ClientMemory.Account memory() {
+        return memory;
     }
 
     public void begin() {

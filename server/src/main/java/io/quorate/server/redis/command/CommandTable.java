@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class CommandTable {
 
     private static final Map<String, CommandSpec<Preparation>> BY_NAME = byName();
+    private static final List<CommandSpec<Preparation>> SORTED = List.copyOf(new TreeMap<>(BY_NAME).values());
 
     /** The commands on keys of release 0.2.0. Only these run by compare-and-set during a rolling upgrade. */
     private static final Set<String> BEFORE_UPGRADE = Set.of(
@@ -69,6 +70,6 @@ public final class CommandTable {
     }
 
     public static Collection<CommandSpec<Preparation>> all() {
-        return new TreeMap<>(BY_NAME).values();
+        return SORTED;
     }
 }

@@ -7,9 +7,11 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.Glob;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.PartitionScans;
@@ -31,6 +33,9 @@ import java.util.function.Supplier;
  * under a database's prefix can have such keys. The marker is looked up before that page is read.
  */
 final class DatabaseScans implements AtomicPage.Host {
+    /** How long keys are matched before the event loop does other work. */
+    private static final long SLICE_NANOS = 2 * Now.NANOS_PER_MILLI;
+
     private final Cluster cluster;
     private final int database;
     private final Permissions permissions;
@@ -71,6 +76,22 @@ final class DatabaseScans implements AtomicPage.Host {
         return skipped;
     }
 
+    /** Matches in slices, because one long key can take milliseconds. It skips the rest once the client has gone. */
+    void forEachMatch(List<KeyedRecord> records, Glob glob, Consumer<KeyedRecord> action, Runnable onEnd) {
+        long endNanos = nanos() + SLICE_NANOS;
+        for (int index = 0; index < records.size() && !isAbandoned(); index++) {
+            if (index > 0 && nanos() - endNanos > 0) {
+                List<KeyedRecord> rest = records.subList(index, records.size());
+                cluster.after(1, () -> forEachMatch(List.copyOf(rest), glob, action, onEnd));
+                return;
+            }
+            if (glob.matches(records.get(index).key())) {
+                action.accept(records.get(index));
+            }
+        }
+        onEnd.run();
+    }
+
     /** Reads a page of the largest size that shows no transaction in part. */
     void page(Bytes prefix, Bytes from, Consumer<MergedScan> callback) {
         Supplier<MergedScan> scans =
@@ -103,7 +124,7 @@ final class DatabaseScans implements AtomicPage.Host {
 
     @Override
     public boolean isAbandoned() {
-        return false;
+        return !cluster.isOpen();
     }
 
     /** Issues partition scans until the whole scan has ended. */

@@ -58,22 +58,19 @@ final class InfoCommand {
         ClientRegistry registry = client.registry();
         Cluster cluster = client.cluster();
         Permissions permissions = client.permissions();
-        Consumer<Optional<List<KeyCount.Count>>> onListed = counts -> {
-            registry.listingEnded();
-            onCounted.accept(counts);
-        };
         if (!permissions.canRead(Bytes.EMPTY)) {
             List<Integer> readable = IntStream.range(1, Databases.COUNT)
                     .filter(database -> permissions.canRead(Databases.prefix(database)))
                     .boxed()
                     .toList();
-            if (!wanted.contains(KEYSPACE) || readable.isEmpty() || !cluster.isUpgraded() || !registry.beginListing()) {
+            if (!wanted.contains(KEYSPACE) || readable.isEmpty() || !cluster.isUpgraded()) {
                 otherwise.run();
             } else {
-                KeyCount.countEach(cluster, readable, new ArrayList<>(), onListed);
+                registry.listings.run(
+                        client, done -> KeyCount.countEach(cluster, readable, new ArrayList<>(), done), onCounted);
             }
-        } else if (wanted.contains(KEYSPACE) && registry.beginListing()) {
-            registry.keyCount().count(cluster, onListed);
+        } else if (wanted.contains(KEYSPACE)) {
+            registry.listings.run(client, done -> registry.keyCount().count(cluster, done), onCounted);
         } else if (isWanted(KEYSPACE)) {
             registry.keyCount().recent(cluster, onCounted);
         } else {
@@ -121,7 +118,10 @@ final class InfoCommand {
                 maxclients:%d
                 blocked_clients:%d
                 """.formatted(registry.all().size(), RedisLimits.DEFAULT.connections(), registry.blocked()));
-        section("Memory", memory());
+        section(
+                "Memory",
+                memory() + "mem_clients_normal:"
+                        + client.settings().memory().usage().bytes() + "\n");
         section("Persistence", """
                 loading:0
                 rdb_bgsave_in_progress:0

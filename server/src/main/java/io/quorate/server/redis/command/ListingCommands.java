@@ -29,8 +29,6 @@ final class ListingCommands {
     static final int MAX_KEYS = 100_000;
 
     private static final long MAX_KEYS_BYTES = 16L << 20;
-    private static final Reply BUSY = Errors.failure(
-            "TRYAGAIN this worker goes through all keys " + ClientRegistry.MAX_LISTINGS + " times at once already");
 
     private ListingCommands() {}
 
@@ -39,11 +37,7 @@ final class ListingCommands {
                 alsoAtLeader("SCAN", ScanCommand::of),
                 alsoAtLeader("KEYS", ListingCommands::keys),
                 alsoAtLeader("DBSIZE", (arguments, client) -> count(client)),
-                LISTING.keyless(
-                        "RANDOMKEY",
-                        1,
-                        "Returns a random key.",
-                        (arguments, client) -> randomKey(DatabaseScans.of(client))),
+                LISTING.keyless("RANDOMKEY", 1, "Returns a random key.", (arguments, client) -> randomKey(client)),
                 flush("FLUSHALL", "Deletes the keys of all databases."),
                 flush("FLUSHDB", "Deletes the keys of the database."));
     }
@@ -64,13 +58,16 @@ final class ListingCommands {
         return new CommandSpec<>(name, -1, CommandFamily.LISTING, List.of("write"), 0, 0, 0, summary, FlushCommand::of);
     }
 
-    private static Prepared randomKey(DatabaseScans scans) {
-        return new Prepared.Exclusive((cluster, ackTracker, callback) -> RandomKey.find(scans, callback));
+    private static Prepared randomKey(ClientState client) {
+        DatabaseScans scans = DatabaseScans.of(client);
+        return client.registry()
+                .pages
+                .inTurn(client, (cluster, ackTracker, callback) -> RandomKey.find(scans, callback));
     }
 
     private static Prepared count(ClientState client) {
         DatabaseScans scans = DatabaseScans.of(client);
-        return listing(client, (cluster, ackTracker, callback) -> {
+        return client.registry().listings.inTurn(client, (cluster, ackTracker, callback) -> {
             CountScan scan = new CountScan(scans.partitions(), Bytes.EMPTY);
             scans.scan(
                     scan,
@@ -82,22 +79,11 @@ final class ListingCommands {
     private static Prepared keys(Arguments arguments, ClientState client) {
         Glob glob = new Glob(arguments.at(1));
         DatabaseScans scans = DatabaseScans.of(client);
-        return listing(
-                client, (cluster, ackTracker, callback) -> new KeysScan(scans, glob, callback).page(Bytes.EMPTY));
-    }
-
-    /** Wraps a cluster-wide scan in the limit on concurrent scans. */
-    static Prepared listing(ClientState client, Prepared.Task task) {
-        return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
-            if (client.registry().beginListing()) {
-                task.run(cluster, ackTracker, reply -> {
-                    client.registry().listingEnded();
-                    callback.accept(reply);
-                });
-            } else {
-                callback.accept(BUSY);
-            }
-        });
+        return client.registry()
+                .listings
+                .inTurn(
+                        client,
+                        (cluster, ackTracker, callback) -> new KeysScan(scans, glob, callback).page(Bytes.EMPTY));
     }
 
     /** Collects the reply to KEYS page by page. */
@@ -128,12 +114,17 @@ final class ListingCommands {
                 callback.accept(Errors.of(failure.get()));
                 return;
             }
-            for (KeyedRecord each : scan.records()) {
-                if (glob.matches(each.key())) {
-                    found.add(new Reply.Bulk(each.key()));
-                    bytes += each.key().length();
-                }
-            }
+            scans.forEachMatch(
+                    scan.records(),
+                    glob,
+                    each -> {
+                        found.add(new Reply.Bulk(each.key()));
+                        bytes += each.key().length();
+                    },
+                    () -> next(scan));
+        }
+
+        private void next(MergedScan scan) {
             if (found.size() > MAX_KEYS || bytes > MAX_KEYS_BYTES) {
                 callback.accept(Errors.failure(
                         "ERR there are more than " + MAX_KEYS + " such keys, or they are long: use SCAN"));

@@ -13,8 +13,18 @@ import java.util.function.Supplier;
 
 /** A validated command, classified by how it is executed. */
 public sealed interface Prepared {
-    /** Served locally; inside a transaction, evaluated at EXEC. */
-    record Immediate(Supplier<Reply> reply) implements Prepared {}
+    /**
+     * Served locally; inside a transaction, evaluated at EXEC.
+     *
+     * @param replyBytes counts toward the limits of a transaction
+     */
+    record Immediate(Supplier<Reply> reply, long replyBytes) implements Prepared {
+
+        /** For a reply of a few hundred bytes at most. */
+        Immediate(Supplier<Reply> reply) {
+            this(reply, 0);
+        }
+    }
 
     /** Runs at the leader of its keys. */
     record Keyed(CommandSpec<LeaderCommand> spec, Arguments arguments, Optional<RunRequest.Script> script)
@@ -59,6 +69,6 @@ public sealed interface Prepared {
     }
 
     static Prepared ofReply(Reply reply) {
-        return new Immediate(() -> reply);
+        return new Immediate(() -> reply, Reply.size(reply));
     }
 }

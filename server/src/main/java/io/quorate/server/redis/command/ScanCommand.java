@@ -1,7 +1,6 @@
 package io.quorate.server.redis.command;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -63,8 +62,13 @@ final class ScanCommand {
         DatabaseScans scans = DatabaseScans.of(client);
         return !scans.isPossible(options.glob().prefix())
                 ? Prepared.ofReply(reply(0, List.of()))
-                : new Prepared.Exclusive((cluster, ackTracker, callback) ->
-                        new ScanCommand(cluster, scans, client.positions(), options, callback).find(cursor));
+                : client.registry()
+                        .pages
+                        .inTurn(
+                                client,
+                                (cluster, ackTracker, callback) -> new ScanCommand(
+                                                cluster, scans, client.positions(), options, callback)
+                                        .find(cursor));
     }
 
     private static long cursor(Bytes given) throws CommandException {
@@ -142,12 +146,18 @@ final class ScanCommand {
     }
 
     private void addPage(ScanPositions.Position position, ScanOutcome.Page page) {
-        for (KeyedRecord each : page.records()) {
-            if (options.glob().matches(each.key())
-                    && options.admits(each.record().value())) {
-                found.add(new Reply.Bulk(each.key()));
-            }
-        }
+        scans.forEachMatch(
+                page.records(),
+                options.glob(),
+                each -> {
+                    if (options.admits(each.record().value())) {
+                        found.add(new Reply.Bulk(each.key()));
+                    }
+                },
+                () -> advance(position, page));
+    }
+
+    private void advance(ScanPositions.Position position, ScanOutcome.Page page) {
         left -= page.count();
         partitionsLeft--;
         Optional<ScanPositions.Position> next = next(position, page.next());

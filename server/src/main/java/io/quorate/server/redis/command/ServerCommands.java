@@ -70,19 +70,33 @@ final class ServerCommands {
             throw Errors.arity("config|get");
         }
         Map<String, String> values = new TreeMap<>(Map.of(
-                "appendonly", "yes",
-                "databases", Integer.toString(Databases.COUNT),
-                "maxclients", Integer.toString(RedisLimits.DEFAULT.connections()),
-                "maxmemory", "0",
-                "maxmemory-policy", "noeviction",
-                "port", Integer.toString(client.settings().port()),
-                "proto-max-bulk-len", Integer.toString(client.settings().maxValueBytes()),
-                "save", "",
-                "timeout", "0"));
+                "appendonly",
+                "yes",
+                "databases",
+                Integer.toString(Databases.COUNT),
+                "maxclients",
+                Integer.toString(RedisLimits.DEFAULT.connections()),
+                "maxmemory",
+                "0",
+                "maxmemory-policy",
+                "noeviction",
+                "port",
+                Integer.toString(client.settings().port()),
+                "proto-max-bulk-len",
+                Integer.toString(client.settings().maxValueBytes()),
+                "save",
+                "",
+                "tcp-keepalive",
+                Integer.toString(client.settings().keepAliveSeconds()),
+                "timeout",
+                "0"));
         List<Glob> patterns = arguments.from(2).stream()
                 .map(each -> new Glob(Bytes.utf8(Arguments.keyword(each).toLowerCase(Locale.ROOT))))
                 .toList();
-        Predicate<String> isWanted = name -> patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(name)));
+        Predicate<String> isWanted = name -> {
+            Bytes text = Bytes.utf8(name);
+            return patterns.stream().anyMatch(pattern -> pattern.matches(text));
+        };
         values.keySet().removeIf(isWanted.negate());
         if (!isWanted.test(NotificationConfig.NAME)
                 || !client.cluster().isUpgraded()

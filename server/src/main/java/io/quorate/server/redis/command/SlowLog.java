@@ -108,18 +108,19 @@ public final class SlowLog {
                         .filter(number -> number >= -1)
                         .orElseThrow(() -> new CommandException("ERR count should be greater than or equal to -1"));
         Deque<Entry> entries = client.registry().slowLog().entries;
-        return new Prepared.Immediate(() -> switch (subcommand) {
+        return switch (subcommand) {
             case "GET" ->
-                new Reply.Array(entries.stream()
+                Prepared.ofReply(new Reply.Array(entries.stream()
                         .limit(count < 0 ? MAX_ENTRIES : count)
                         .map(entry -> reply(entry, client.permissions()))
-                        .toList());
-            case "LEN" -> new Reply.Int(entries.size());
-            default -> {
-                entries.clear();
-                yield Reply.OK;
-            }
-        });
+                        .toList()));
+            case "LEN" -> new Prepared.Immediate(() -> new Reply.Int(entries.size()));
+            default ->
+                new Prepared.Immediate(() -> {
+                    entries.clear();
+                    return Reply.OK;
+                });
+        };
     }
 
     private static Reply reply(Entry entry, Permissions reader) {

@@ -6,12 +6,14 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
+import io.quorate.api.ScanOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -24,9 +26,16 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.replica.state.Responder;
+import io.quorate.core.transaction.TransactionReply;
 import io.quorate.server.fault.InjectedFaults;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +44,17 @@ public final class Cluster {
     private static final Reply.ErrorReply NOT_READY =
             Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet" + Responder.SEE_STATUS);
 
-    public interface Timer {
-        /** Runs the step on the event loop after a delay of at least 1 ms. */
-        void after(long millis, Runnable step);
-    }
+    private static final long RETRY_MILLIS = 20;
+
+    /** The reasons for which a part of a listing is sent again. */
+    private static final Set<Problem> TEMPORARY =
+            EnumSet.of(Problem.OVERLOADED, Problem.DEADLINE, Problem.NO_LEADER, Problem.NO_QUORUM);
 
     private final WorkerService service;
     private final RedisSettings settings;
     private final Supplier<Caller> caller;
-    private final Timer timer;
+    private final ClientMemory.Timer timer;
+    private final BooleanSupplier isOpen;
     private final Consumer<RuntimeException> onFailure;
     private @Nullable Partitioning partitioning;
 
@@ -52,17 +63,24 @@ public final class Cluster {
             WorkerService service,
             RedisSettings settings,
             Supplier<Caller> caller,
-            Timer timer,
+            ClientMemory.Timer timer,
+            BooleanSupplier isOpen,
             Consumer<RuntimeException> onFailure) {
         this.service = service;
         this.settings = settings;
         this.caller = caller;
         this.timer = timer;
+        this.isOpen = isOpen;
         this.onFailure = onFailure;
     }
 
     public RedisSettings settings() {
         return settings;
+    }
+
+    /** Whether the client is still connected. */
+    public boolean isOpen() {
+        return isOpen.getAsBoolean();
     }
 
     public ClusterMap map() {
@@ -115,7 +133,32 @@ public final class Cluster {
     }
 
     public void run(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
-        service.as(as).run(request, settings.commandTimeoutMillis(), guarded(callback));
+        retrying(
+                settings.commandTimeoutMillis(),
+                (millis, done) -> service.as(as).run(request, millis, done),
+                outcome -> outcome instanceof RunOutcome.NotServed(Problem problem, String _)
+                        && problem == Problem.OVERLOADED,
+                callback);
+    }
+
+    /**
+     * Repeats an attempt that had no effect, because Redis clients do not. The last result stands after the timeout, or once the client has gone.
+     *
+     * @param attempt receives the remaining milliseconds
+     */
+    public <T> void retrying(
+            long timeoutMillis, BiConsumer<Long, Consumer<T>> attempt, Predicate<T> isTemporary, Consumer<T> callback) {
+        long startNanos = System.nanoTime();
+        attempt.accept(timeoutMillis, guarded(result -> {
+            long leftMillis = isTemporary.test(result) && isOpen()
+                    ? timeoutMillis - RETRY_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)
+                    : 0;
+            if (leftMillis >= RETRY_MILLIS) {
+                after(RETRY_MILLIS, () -> retrying(leftMillis, attempt, isTemporary, callback));
+            } else {
+                callback.accept(result);
+            }
+        }));
     }
 
     WorkerService.BlockedCommand block(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
@@ -143,7 +186,11 @@ public final class Cluster {
     }
 
     public void write(WriteRequest request, Consumer<Outcome> callback) {
-        write(request, settings.requestTimeoutMillis(), callback);
+        retrying(
+                settings.commandTimeoutMillis(),
+                (_, done) -> write(request, settings.requestTimeoutMillis(), done),
+                outcome -> outcome instanceof Outcome.NotApplied not && not.problem() == Problem.OVERLOADED,
+                callback);
     }
 
     public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
@@ -151,6 +198,17 @@ public final class Cluster {
     }
 
     public void send(ClientRequest request, Consumer<ClientReply> callback) {
-        service.as(caller.get()).send(request, settings.requestTimeoutMillis(), guarded(callback));
+        retrying(
+                settings.commandTimeoutMillis(),
+                (_, done) -> service.as(caller.get()).send(request, settings.requestTimeoutMillis(), done),
+                Cluster::isTemporary,
+                callback);
+    }
+
+    private static boolean isTemporary(ClientReply reply) {
+        return (reply instanceof ClientReply.Scanned(ScanOutcome.NotServed page) && TEMPORARY.contains(page.problem()))
+                || (reply instanceof ClientReply.Stepped stepped
+                        && stepped.reply() instanceof TransactionReply.NotServed step
+                        && TEMPORARY.contains(step.problem()));
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.core.log.Publication;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
@@ -55,8 +56,13 @@ public final class PartitionQueues {
                             || !call.scripts().isEmpty()
                             || earlier.call.unit().get().isTransaction()
                             || call.unit().get().isTransaction()
-                            || earlier.storedKeys().stream()
-                                    .anyMatch(key -> Collections.binarySearch(storedKeys(), key) >= 0));
+                            || intersect(earlier.storedKeys(), storedKeys()));
+        }
+
+        private static boolean intersect(List<Bytes> sorted, List<Bytes> other) {
+            return sorted.size() < other.size()
+                    ? intersect(other, sorted)
+                    : other.stream().anyMatch(key -> Collections.binarySearch(sorted, key) >= 0);
         }
     }
 
@@ -65,10 +71,14 @@ public final class PartitionQueues {
         final Deque<QueuedCall> calls = new ArrayDeque<>();
 
         boolean isInFlight;
+
+        /** The size of the replies that were discarded for lack of memory, until their calls have run again. */
+        long discardedBytes;
     }
 
     private final Cluster cluster;
     private final AckTracker ackTracker;
+    private final ClientMemory.Account memory;
     private final int maxInFlight;
     private final Runnable onReplies;
 
@@ -80,13 +90,21 @@ public final class PartitionQueues {
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
     private long added;
     private int inFlight;
+    private long reservedBytes;
 
     /** @param onReplies called after the callbacks of a request */
-    public PartitionQueues(Cluster cluster, AckTracker ackTracker, int maxInFlight, Runnable onReplies) {
+    public PartitionQueues(
+            Cluster cluster, AckTracker ackTracker, ClientMemory.Account memory, int maxInFlight, Runnable onReplies) {
+        this.memory = memory;
         this.cluster = cluster;
         this.ackTracker = ackTracker;
         this.maxInFlight = maxInFlight;
         this.onReplies = onReplies;
+    }
+
+    /** The memory that is set aside for the replies to reads that run again. */
+    public long reservedBytes() {
+        return reservedBytes;
     }
 
     public void add(Call call, Consumer<Reply> callback) {
@@ -147,10 +165,13 @@ public final class PartitionQueues {
             }
         }
         if (next == null
-                || (onlyOldest && next.calls.getFirst().number() != oldest)
-                || mustWait(next.calls.getFirst())) {
+                || ((onlyOldest || next.discardedBytes > 0)
+                        && next.calls.getFirst().number() != oldest)
+                || mustWait(next.calls.getFirst())
+                || (next.discardedBytes > 0 && !memory.acquire(next.discardedBytes))) {
             return false;
         }
+        reservedBytes += next.discardedBytes;
         send(next);
         return true;
     }
@@ -194,7 +215,14 @@ public final class PartitionQueues {
             return;
         }
         RunRequest request = request(queue, first);
-        cluster.run(first.caller(), request, outcome -> complete(queue, replies(request, outcome)));
+        cluster.run(first.caller(), request, outcome -> {
+            List<Reply> replies = replies(request, outcome);
+            // A read can wait for memory without holding any, and run again.
+            long bytes = request.writes() ? 0 : Reply.size(replies);
+            reservedBytes -= queue.discardedBytes;
+            queue.discardedBytes = bytes > 2 * queue.discardedBytes && !memory.fits(bytes) ? bytes : 0;
+            complete(queue, queue.discardedBytes > 0 ? List.of() : replies);
+        });
     }
 
     private RunRequest request(PartitionQueue queue, Call first) {

@@ -2,6 +2,7 @@ package io.quorate.server.redis.execution;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.ScriptEngine;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ import java.util.function.Function;
  * @param commandTimeoutMillis how long a command on keys is retried
  * @param strictMultikey whether commands that span partitions are rejected
  * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
- * @param receivingBytes see {@link RedisLimits#receivingBytes}
+ * @param keepAliveSeconds the idle time after which a connection is probed
  * @param connectionHook called for each new connection before anything is read from it
  * @param user returns the user in a connection's client certificate
  * @param shared the scripts and subscriptions
@@ -29,7 +30,8 @@ public record RedisSettings(
         int maxValueBytes,
         boolean strictMultikey,
         boolean allowFlush,
-        long receivingBytes,
+        int keepAliveSeconds,
+        ClientMemory memory,
         Consumer<ChannelPipeline> connectionHook,
         AccessService access,
         Function<ChannelPipeline, Optional<String>> user,

@@ -2,7 +2,6 @@ package io.quorate.server.redis.protocol;
 
 import io.quorate.api.Bytes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +26,9 @@ public final class CommandDecoder {
         record Malformed(String reason) implements Decoded {}
     }
 
+    /** The memory that an argument takes in addition to its bytes. */
+    public static final int ARGUMENT_BYTES = 48;
+
     /** Includes the command name. */
     static final int MAX_ARGUMENTS = 65_536;
 
@@ -35,11 +37,11 @@ public final class CommandDecoder {
 
     private static final Decoded NEEDS_MORE = new Decoded.NeedsMore();
     private static final int MIN_CAPACITY = 1 << 10;
-    private static final int MAX_IDLE_CAPACITY = 64 << 10;
+    private static final byte[] NO_BYTES = {};
     private static final int NO_LINE = -1;
 
     private int maxFrameBytes;
-    private byte[] buffer = new byte[0];
+    private byte[] buffer = NO_BYTES;
     private int start;
     private int end;
     private int scanned;
@@ -59,7 +61,13 @@ public final class CommandDecoder {
         maxFrameBytes = bytes;
     }
 
+    /** The caller must not change the chunk afterwards. */
     public void add(byte[] chunk) {
+        if (buffer.length == 0) {
+            buffer = chunk;
+            end = chunk.length;
+            return;
+        }
         if (end + chunk.length > buffer.length) {
             ensureCapacity(chunk.length);
         }
@@ -68,10 +76,12 @@ public final class CommandDecoder {
     }
 
     private void ensureCapacity(int more) {
+        int needed = end - start + more;
+        moveTo(needed <= buffer.length ? buffer : new byte[Math.max(needed, (end - start) * 2)]);
+    }
+
+    private void moveTo(byte[] target) {
         int buffered = end - start;
-        int needed = buffered + more;
-        boolean fits = needed <= buffer.length;
-        byte[] target = fits ? buffer : new byte[Math.max(MIN_CAPACITY, Math.max(needed, buffered * 2))];
         System.arraycopy(buffer, start, target, 0, buffered);
         buffer = target;
         scanned -= start;
@@ -79,9 +89,9 @@ public final class CommandDecoder {
         end = buffered;
     }
 
-    /** Returns the number of bytes buffered for commands that have not been returned yet. */
+    /** Returns the memory of the commands that have not been returned yet, without spare capacity. */
     public int bufferedBytes() {
-        return end - start + frameBytes;
+        return end - start + frameBytes + args.size() * ARGUMENT_BYTES;
     }
 
     public boolean hasPartialCommand() {
@@ -96,13 +106,10 @@ public final class CommandDecoder {
         if (found instanceof Decoded.Malformed reason) {
             error = Optional.of(reason);
         }
-        if (start == end) {
-            start = 0;
-            end = 0;
-            scanned = 0;
-            if (buffer.length > MAX_IDLE_CAPACITY) {
-                buffer = new byte[0];
-            }
+        // The buffer of a large argument must not outlive it.
+        int spareBytes = found instanceof Decoded.NeedsMore ? MIN_CAPACITY : MAX_LINE_BYTES;
+        if (start == end || buffer.length > 2 * (end - start) + spareBytes) {
+            moveTo(start == end ? NO_BYTES : new byte[end - start]);
         }
         return found;
     }
@@ -243,9 +250,9 @@ public final class CommandDecoder {
     }
 
     private Decoded protocolError(String reason) {
-        buffer = Arrays.copyOf(buffer, 0);
-        start = 0;
-        end = 0;
+        start = end;
+        args.clear();
+        frameBytes = 0;
         return new Decoded.Malformed("Protocol error: " + reason);
     }
 }

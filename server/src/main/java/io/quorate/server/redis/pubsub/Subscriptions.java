@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,9 @@ public final class Subscriptions {
     private final long maxTotalUnsentBytes;
     private final PubSubMetrics metrics = new PubSubMetrics();
     private final Map<Topic, Set<Subscriber>> byTopic = new HashMap<>();
+    /** One copy of each topic, which all its subscribers share. */
+    private final Map<Topic, Topic> interned = new HashMap<>();
+
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
     private long nameBytes;
     private long patternCost;
@@ -97,7 +101,7 @@ public final class Subscriptions {
             subscriber.output.hold(true);
             subscriber.checked = Permissions.NONE;
             for (Topic topic : topics) {
-                change(subscriber, topic, true);
+                change(subscriber, interned.computeIfAbsent(topic, Function.identity()), true);
                 subscriber.confirm(topic.kind(), "subscribe", new Reply.Bulk(topic.name()));
             }
             releaseWhenCounted(subscriber, callback);
@@ -186,6 +190,7 @@ public final class Subscriptions {
         }
         if (ofTopic.isEmpty()) {
             byTopic.remove(topic);
+            interned.remove(topic);
         }
         if (!subscriber.isSubscribed()) {
             subscribers.remove(subscriber);

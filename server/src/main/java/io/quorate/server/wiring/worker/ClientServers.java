@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
@@ -20,14 +21,12 @@ import java.util.Optional;
 
 /** A worker's HTTP server and its optional Redis server. */
 final class ClientServers {
-    /** The HTTP and Redis receive buffers may each use this fraction (1/n) of the memory for requests in flight. */
-    private static final int RECEIVE_BUFFER_DIVISOR = 4;
-
     private final WorkerHttp http;
     private final Optional<WorkerRedis> redis;
     private final ScanPositionClient positions;
     private final LocalWorkerService service;
     private final PubSubMetrics pubSub;
+    private final ClientMemory memory;
     private volatile int redisPort;
 
     ClientServers(
@@ -40,12 +39,13 @@ final class ClientServers {
             AccessService access,
             SharedState shared) {
         this.service = service;
+        this.memory =
+                new ClientMemory(clientMemoryBytes(options), (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         this.pubSub = shared.subscriptions().metrics();
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
                 .withRequestTimeoutMillis(options.settings().millis(Setting.REQUEST_TIMEOUT))
                 .withMaxValueBytes(options.settings().number(Setting.MAX_VALUE_BYTES))
-                .withMaxBufferedBytes(receiveBufferBytes(options))
                 .withConnectionHook(secure::enableHttpTls)
                 .withAccess(access, secure);
         this.positions =
@@ -56,16 +56,20 @@ final class ClientServers {
                 context,
                 service,
                 settings,
+                memory,
                 instrumentation.scrape(),
                 instrumentation.http(),
                 cursor -> redis.flatMap(server -> server.position(cursor)));
     }
 
-    static long receiveBufferBytes(WorkerOptions options) {
-        return options.memory().workBytes() / RECEIVE_BUFFER_DIVISOR;
+    /** By default, half of the memory for requests in flight. */
+    static long clientMemoryBytes(WorkerOptions options) {
+        return options.settings().isGiven(Setting.CLIENT_MEMORY)
+                ? options.settings().bytes(Setting.CLIENT_MEMORY)
+                : Math.max(ClientMemory.MIN_LIMIT_BYTES, options.memory().workBytes() / 2);
     }
 
-    private static Optional<WorkerRedis> redis(
+    private Optional<WorkerRedis> redis(
             Vertx vertx,
             Context context,
             WorkerService service,
@@ -86,7 +90,8 @@ final class ClientServers {
                 options.settings().number(Setting.MAX_VALUE_BYTES),
                 options.settings().isTrue(Setting.STRICT_MULTIKEY),
                 options.settings().isTrue(Setting.ALLOW_FLUSH),
-                receiveBufferBytes(options),
+                options.settings().number(Setting.REDIS_KEEPALIVE),
+                memory,
                 secure::enableRedisTls,
                 access,
                 secure::userAt,
@@ -130,6 +135,6 @@ final class ClientServers {
                 redis.map(WorkerRedis::blockedClients).orElse(0),
                 cachedScripts,
                 budgetsExceeded);
-        return stats.with(http.watches(), ofRedis, pubSub, service.storeStats());
+        return stats.with(memory.usage(), http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

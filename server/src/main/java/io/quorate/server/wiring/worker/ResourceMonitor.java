@@ -179,6 +179,7 @@ final class ResourceMonitor {
                 disk.log().stats(),
                 0,
                 0,
+                WorkerStats.NONE.clients(),
                 WorkerStats.NONE.redis(),
                 WorkerStats.NONE.pubSub(),
                 StoreStats.NONE,

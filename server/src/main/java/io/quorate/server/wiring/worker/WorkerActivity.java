@@ -91,7 +91,8 @@ final class WorkerActivity {
                         redis.connections(),
                         redis.blockedClients(),
                         now.pubSub().subscriptions(),
-                        redis.cachedScripts()),
+                        redis.cachedScripts(),
+                        Optional.of(now.clients().bytes())),
                 now.transactions());
     }
 }

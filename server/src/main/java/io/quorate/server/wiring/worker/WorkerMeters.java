@@ -59,6 +59,7 @@ public final class WorkerMeters {
                 current -> current.clockSteppedMillis() / 1e3);
         meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
         meters.bindLog();
+        meters.bindClients();
         meters.bindRedis();
         meters.bindPubSub();
         meters.bindTransactions();
@@ -83,6 +84,29 @@ public final class WorkerMeters {
                 "quorate.log.sync.seconds",
                 "Time spent writing and syncing log blocks.",
                 current -> current.log().syncNanosTotal() / 1e9);
+    }
+
+    private void bindClients() {
+        gauge(
+                "quorate.client.memory.bytes",
+                "Memory for the requests, open transactions and unsent replies of clients.",
+                current -> current.clients().bytes());
+        gauge(
+                "quorate.client.memory.limit.bytes",
+                "CLIENT_MEMORY, above which large requests wait.",
+                current -> current.clients().limitBytes());
+        gauge(
+                "quorate.client.memory.waiting",
+                "Number of connections that wait for client memory.",
+                current -> current.clients().waiting());
+        counter(
+                "quorate.client.memory.refused",
+                "Requests and transactions that were refused for lack of client memory.",
+                current -> current.clients().refused());
+        counter(
+                "quorate.client.memory.evicted",
+                "Connections that were closed to free client memory.",
+                current -> current.clients().evicted());
     }
 
     private void bindRedis() {

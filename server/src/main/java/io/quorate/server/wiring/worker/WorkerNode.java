@@ -206,7 +206,7 @@ public final class WorkerNode {
         LocalWorkerService service = new LocalWorkerService(
                 loop, store, disk::identity, health, secure, authenticator, activity, Caller.ANONYMOUS);
         SharedState shared = new RedisPeers(context, loop, opened)
-                .createState(id(), scripts, ClientServers.receiveBufferBytes(options));
+                .createState(id(), scripts, ClientServers.clientMemoryBytes(options) / 2);
         events.attach(shared.peers());
         loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
         ClientServers created = new ClientServers(

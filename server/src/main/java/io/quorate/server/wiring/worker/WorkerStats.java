@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.core.activity.TransactionCounts;
+import io.quorate.core.port.ClientMemory;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.log.LogStats;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
@@ -37,6 +38,7 @@ public record WorkerStats(
         LogStats log,
         int watches,
         long changesWatched,
+        ClientMemory.Usage clients,
         Redis redis,
         PubSubMetrics pubSub,
         StoreStats store,
@@ -65,13 +67,19 @@ public record WorkerStats(
             new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false),
             0,
             0,
+            new ClientMemory.Usage(0, 0, 0, 0, 0),
             new Redis(0, 0, 0, 0, 0),
             new PubSubMetrics(),
             StoreStats.NONE,
             TransactionCounts.Totals.NONE);
 
     /** Adds the statistics of the client servers and the store. */
-    WorkerStats with(WatchMetrics watched, Redis ofRedis, PubSubMetrics ofPubSub, StoreStats ofStore) {
+    WorkerStats with(
+            ClientMemory.Usage ofClients,
+            WatchMetrics watched,
+            Redis ofRedis,
+            PubSubMetrics ofPubSub,
+            StoreStats ofStore) {
         return new WorkerStats(
                 partitionsHeld,
                 partitionsLed,
@@ -87,6 +95,7 @@ public record WorkerStats(
                 log,
                 watched.open(),
                 watched.changes(),
+                ofClients,
                 ofRedis,
                 ofPubSub,
                 ofStore,

@@ -2,6 +2,7 @@ package io.quorate.server.http.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.port.ClientMemory;
 import io.vertx.core.Promise;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +16,8 @@ class ClientConnectionTest {
     private final AtomicInteger cuts = new AtomicInteger();
     private final ClientConnection connection = new ClientConnection(
             cuts::incrementAndGet,
-            new HttpSettings.Limit(1, 1 << 20, WRITE_MILLIS * 3, WRITE_MILLIS, WRITE_MILLIS),
+            new HttpSettings.Limit(1, WRITE_MILLIS * 3, WRITE_MILLIS, WRITE_MILLIS),
+            new ClientMemory(1 << 20, (_, _) -> {}),
             "10.0.0.1");
 
     private static long later() {

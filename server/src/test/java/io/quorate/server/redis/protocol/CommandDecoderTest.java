@@ -100,7 +100,7 @@ class CommandDecoderTest {
         CommandDecoder decoder = whole("*3\r\n$3\r\nSET\r\n$100\r\nabc");
         assertThat(decoder.next()).isInstanceOf(Decoded.NeedsMore.class);
         assertThat(decoder.hasPartialCommand()).isTrue();
-        assertThat(decoder.bufferedBytes()).isEqualTo(6);
+        assertThat(decoder.bufferedBytes()).isEqualTo(6 + CommandDecoder.ARGUMENT_BYTES);
     }
 
     private static CommandDecoder whole(String text) {

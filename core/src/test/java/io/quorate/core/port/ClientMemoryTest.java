@@ -1,0 +1,110 @@
+package io.quorate.core.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClientMemoryTest {
+    private static final long MIB = 1 << 20;
+
+    private final Deque<Runnable> wakeups = new ArrayDeque<>();
+    private final Deque<Runnable> timeouts = new ArrayDeque<>();
+    private final ClientMemory memory =
+            new ClientMemory(16 * MIB, (millis, step) -> (millis == 1 ? wakeups : timeouts).add(step));
+    private final List<String> events = new ArrayList<>();
+
+    private final class Connection implements ClientMemory.Holder {
+        final ClientMemory.Account account = memory.open(this);
+        final String name;
+        long bytes;
+
+        Connection(String name, long bytes) {
+            this.name = name;
+            hold(bytes);
+        }
+
+        void hold(long now) {
+            bytes = now;
+            account.update();
+        }
+
+        @Override
+        public long heldBytes() {
+            return bytes;
+        }
+
+        @Override
+        public void resume() {
+            events.add(name + (account.acquire(0) ? " resumes" : " still waits"));
+        }
+
+        @Override
+        public void abort() {
+            events.add(name + " is closed");
+        }
+    }
+
+    private void wake() {
+        while (!wakeups.isEmpty()) {
+            wakeups.removeFirst().run();
+        }
+    }
+
+    @Test
+    void aboveTheLimitOneConnectionAtATimeContinues() {
+        List<Connection> all = Stream.of("a", "b", "c", "d")
+                .map(name -> new Connection(name, 6 * MIB))
+                .toList();
+        assertThat(all).noneMatch(each -> each.account.acquire(0));
+        wake();
+        assertThat(events).containsExactly("a resumes");
+        all.getFirst().hold(7 * MIB);
+        assertThat(all.getFirst().account.acquire(0)).isTrue();
+
+        all.getFirst().hold(0);
+        wake();
+        assertThat(events).containsExactly("a resumes", "b resumes");
+        all.get(1).account.close();
+        wake();
+        assertThat(events).containsExactly("a resumes", "b resumes", "c resumes", "d resumes");
+    }
+
+    @Test
+    void aStalledConnectionLosesItsTurn() {
+        Connection stalled = new Connection("stalled", 10 * MIB);
+        Connection other = new Connection("other", 10 * MIB);
+        assertThat(List.of(stalled, other)).noneMatch(each -> each.account.acquire(0));
+        wake();
+        timeouts.removeFirst().run();
+        wake();
+        assertThat(events).containsExactly("stalled resumes", "other resumes");
+        assertThat(stalled.account.acquire(0)).isFalse();
+    }
+
+    @Test
+    void smallRequestsNeitherWaitNorAreRefused() {
+        Connection large = new Connection("large", 30 * MIB);
+        Connection small = new Connection("small", 1_000);
+        assertThat(large.account.mayKeep()).isFalse();
+        assertThat(large.account.acquire(0)).isFalse();
+        assertThat(small.account.acquire(1_000)).isTrue();
+        assertThat(small.account.mayKeep()).isTrue();
+        assertThat(memory.usage()).isEqualTo(new ClientMemory.Usage(30 * MIB + 1_000, 16 * MIB, 1, 1, 0));
+    }
+
+    @Test
+    void aboveTwiceTheLimitTheLargestConnectionIsClosed() {
+        Connection large = new Connection("large", 20 * MIB);
+        Connection other = new Connection("other", 12 * MIB);
+        assertThat(events).isEmpty();
+        other.hold(13 * MIB);
+        large.hold(21 * MIB);
+        assertThat(events).containsExactly("large is closed");
+        assertThat(memory.usage()).isEqualTo(new ClientMemory.Usage(13 * MIB, 16 * MIB, 0, 0, 1));
+    }
+}
