@@ -11,8 +11,10 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
+import io.quorate.client.ListOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
+import io.quorate.core.redis.Databases;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,6 +62,7 @@ class MirrorIT {
             assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date");
             assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
 
+            assertMarkersAreCopiedWithAPrefix(a, b, programs, mirror);
             assertCollectionsAreCopiedOnlyOneWay(a, b, programs, mirror);
 
             here.kill("w1");
@@ -69,6 +72,27 @@ class MirrorIT {
             assertThat(waiting.onExit().join().exitValue()).isNotZero();
             assertThat(programs.printed("once")).contains("Interrupted");
         }
+    }
+
+    /** Database 1 is marked in the second cluster, 2 in neither, and 3 would hide a key of the destination. */
+    private static void assertMarkersAreCopiedWithAPrefix(
+            QuorateClient a, QuorateClient b, Programs programs, String bothWays) throws IOException {
+        b.put(Databases.prefix(1), Databases.MARKER);
+        b.put("{redis:1}jobs:1", "v");
+        a.put("{redis:2}jobs:1", "v");
+        a.put(Databases.prefix(3), Databases.MARKER);
+        a.put("{redis:3}jobs:1", "v");
+        b.put("{redis:3}own", "v");
+        String command = bothWays + " --once --prefix {redis:%d}jobs: --state db%<d";
+
+        assertThat(programs.run(Programs.words(command.formatted(1)))).doesNotContain("Warning");
+        assertThat(programs.run(Programs.words(command.formatted(2)))).doesNotContain("Warning");
+        assertThat(programs.run(Programs.words(command.formatted(3)))).contains("database 3 was not marked");
+
+        assertThat(Programs.content(a).get(Databases.prefix(1))).first().isEqualTo(Databases.MARKER);
+        assertThat(b.list(ListOptions.of("{redis:")).stream()
+                        .map(each -> each.key().toString()))
+                .containsExactly("{redis:1}", "{redis:1}jobs:1", "{redis:2}jobs:1", "{redis:3}jobs:1", "{redis:3}own");
     }
 
     private static void assertCollectionsAreCopiedOnlyOneWay(

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,12 +56,15 @@ public final class Mirror {
      */
     public record Status(long lagMillis, long copied, String trouble) {}
 
-    public Mirror(ClusterSite from, ClusterSite to, Bytes prefix, boolean bothWays, LedgerV1 ledger) {
+    /** @param notes receives warnings, from any thread */
+    public Mirror(
+            ClusterSite from, ClusterSite to, Bytes prefix, boolean bothWays, LedgerV1 ledger, Consumer<String> notes) {
         this.from = from;
         this.to = to;
         this.prefix = prefix;
         this.ledger = ledger;
-        this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis);
+        this.reconciler = new Reconciler(
+                from, to, ledger, bothWays, System::currentTimeMillis, new MirrorMarkers(from, to, prefix, notes));
     }
 
     public Status status() {

@@ -36,10 +36,17 @@ final class Reconciler {
     private final LedgerV1 ledger;
     private final boolean bothWays;
     private final LongSupplier clock;
+    private final Preparation preparation;
+
+    /** What a cluster needs before keys are created or replaced in it. */
+    interface Preparation {
+        void beforeWriting(Side target, List<Bytes> keys) throws RequestFailedException;
+    }
 
     private record Step(Side target, Site.Copy copy, CommonAncestor before, long expiresMillis) {}
 
-    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock) {
+    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock, Preparation preparation) {
+        this.preparation = preparation;
         this.clock = clock;
         this.from = from;
         this.to = to;
@@ -138,6 +145,7 @@ final class Reconciler {
                 CommonAncestor before = ledger.get(key);
                 requireNoRegression(Side.FROM, before, version);
                 requireNoRollback(Side.FROM);
+                preparation.beforeWriting(Side.TO, List.of(key));
                 ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
                 Optional<Revision> written =
                         to.writeCollection(new Site.Copy(key, version, CommonAncestor.revisionOf(replaced)), elements);
@@ -223,6 +231,13 @@ final class Reconciler {
             return List.of();
         }
         requireNoRollback(target.other());
+        preparation.beforeWriting(
+                target,
+                steps.stream()
+                        .map(Step::copy)
+                        .filter(copy -> copy.version().isPresent())
+                        .map(Site.Copy::key)
+                        .toList());
         Iterator<Optional<Revision>> written = target.pick(from, to)
                 .write(steps.stream().map(Step::copy).toList())
                 .iterator();

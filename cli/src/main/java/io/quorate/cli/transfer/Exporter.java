@@ -6,6 +6,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.cli.Printable;
+import io.quorate.cli.client.DatabaseMarker;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.collection.CollectionRead;
 import io.quorate.cli.collection.ElementSpool;
@@ -16,6 +17,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.transfer.StagingKeys;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,6 +63,9 @@ public final class Exporter {
             keys = done.keys();
             progress.accept(keys);
             PageResult.Page page = page(client, prefix, done.cursor());
+            if (done.cursor().isEmpty() && !page.items().isEmpty()) {
+                writeMarker(client, Bytes.utf8(prefix), target);
+            }
             write(client, page.items().stream().map(Exporter::record).toList(), target);
             String next = page.cursor().orElse("");
             done = done.afterPage(next, keys - done.keys(), bytes, cluster);
@@ -79,6 +84,15 @@ public final class Exporter {
         }
         target.finish();
         progress.accept(keys);
+    }
+
+    /** Without the marker, an import would take a part of a Redis database for keys of database 0. */
+    private void writeMarker(QuorateClient client, Bytes prefix, ExportTarget target)
+            throws RequestFailedException, IOException {
+        int database = Databases.of(prefix);
+        if (database > 0 && !prefix.equals(Databases.prefix(database))) {
+            writeStrings(new DatabaseMarker(client, database).find().stream().toList(), target);
+        }
     }
 
     private void write(QuorateClient client, List<KeyedRecord> page, ExportTarget target)

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /** The input of an import. */
 public sealed interface ImportInput {
@@ -69,8 +70,10 @@ public sealed interface ImportInput {
      * Stored records, for example from a backup.
      *
      * @param collections opens the record that was returned last; it is called again for each slice
+     * @param markers tests whether the database of a record that has been returned is marked
      */
-    record Records(Iterator<KeyedRecord> records, Function<KeyedRecord, StoredCollection> collections)
+    record Records(
+            Iterator<KeyedRecord> records, Function<KeyedRecord, StoredCollection> collections, IntPredicate markers)
             implements ImportInput, RecordSource {
         @Override
         public RecordSource open() {
@@ -83,6 +86,11 @@ public sealed interface ImportInput {
                     .filter(Iterator::hasNext)
                     .map(Iterator::next)
                     .map(each -> new Entry("key " + each.key(), parse(each)));
+        }
+
+        @Override
+        public boolean isMarked(int database) {
+            return markers.test(database);
         }
 
         private ParseResult parse(KeyedRecord stored) {

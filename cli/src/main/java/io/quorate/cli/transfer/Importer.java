@@ -94,13 +94,17 @@ public final class Importer {
                         + " records differ from the records that the interrupted import read. Run the command"
                         + " without --resume to import all of them.");
             }
-            Result result = write(batches, start, journal);
+            ImportMarkers markers =
+                    new ImportMarkers(client, options, source, start.place().number() > 0);
+            Result result = write(batches, markers, start, journal);
             source.warnings().forEach(notes);
+            markers.warnings().forEach(notes);
             return result;
         }
     }
 
-    private Result write(BatchSource batches, ImportProgress start, ImportJournal journal) throws IOException {
+    private Result write(BatchSource batches, ImportMarkers markers, ImportProgress start, ImportJournal journal)
+            throws IOException {
         ImportProgress done = start;
         boolean more = true;
         while (more) {
@@ -110,8 +114,16 @@ public final class Importer {
                 return new Result(
                         done.counts(), ExitCode.USAGE, batch.malformed().map(Printable::of));
             }
-            List<BulkResult> outcomes = outcomes(batch);
-            batch.items().forEach(item -> item.elements().ifPresent(ElementSpool::close));
+            List<BulkResult> outcomes;
+            try {
+                outcomes = outcomes(batch, markers);
+            } catch (RequestFailedException failure) {
+                journal.save(done);
+                String message = Printable.of("the marker of a Redis database: " + failure.getMessage());
+                return new Result(done.counts(), failure.exitCode(), Optional.of(message));
+            } finally {
+                batch.items().forEach(item -> item.elements().ifPresent(ElementSpool::close));
+            }
             ImportProgress next = done.at(batch.after(), counts(batch, outcomes));
             Optional<Result> stopped = stopped(batch, outcomes, next.counts());
             if (stopped.isPresent()) {
@@ -136,26 +148,39 @@ public final class Importer {
         return List.copyOf(sample);
     }
 
-    private List<BulkResult> outcomes(Batch batch) {
+    private List<BulkResult> outcomes(Batch batch, ImportMarkers markers) throws RequestFailedException {
         batch.items().stream()
                 .limit((long) SAMPLE_RECORDS - sample.size())
                 .map(Item::record)
                 .forEach(sample::add);
-        if (batch.items().isEmpty() || options.dryRun()) {
-            return Collections.nCopies(batch.items().size(), new BulkResult.Applied(Revision.NONE));
+        List<Optional<BulkResult>> decided = new ArrayList<>();
+        List<Item> toWrite = new ArrayList<>();
+        for (Item item : batch.items()) {
+            decided.add(markers.prepare(item.record()));
+            if (decided.getLast().isEmpty()) {
+                toWrite.add(item);
+            }
         }
-        List<Command> strings = batch.items().stream()
+        Iterator<BulkResult> written = send(toWrite).iterator();
+        return decided.stream().map(outcome -> outcome.orElseGet(written::next)).toList();
+    }
+
+    private List<BulkResult> send(List<Item> items) {
+        if (items.isEmpty() || options.dryRun()) {
+            return Collections.nCopies(items.size(), new BulkResult.Applied(Revision.NONE));
+        }
+        List<Command> strings = items.stream()
                 .filter(item -> item.elements().isEmpty())
                 .<Command>map(item -> put(item.record()))
                 .toList();
         Iterator<BulkResult> ofStrings = client.bulkWrite(strings).iterator();
         AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
-        Iterator<BulkResult> ofCollections = batch.items().stream()
+        Iterator<BulkResult> ofCollections = items.stream()
                 .filter(item -> item.elements().isPresent())
                 .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, item -> upload(item, failure)))
                 .toList()
                 .iterator();
-        return batch.items().stream()
+        return items.stream()
                 .map(item -> (item.elements().isEmpty() ? ofStrings : ofCollections).next())
                 .toList();
     }

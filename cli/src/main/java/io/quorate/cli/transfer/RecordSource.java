@@ -21,6 +21,11 @@ public interface RecordSource extends AutoCloseable {
         return List.of();
     }
 
+    /** Whether the source has the marker of this Redis database, although the marker is not among its entries. */
+    default boolean isMarked(int database) {
+        return false;
+    }
+
     @Override
     void close() throws IOException;
 }

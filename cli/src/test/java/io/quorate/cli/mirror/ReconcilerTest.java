@@ -150,7 +150,7 @@ class ReconcilerTest {
                     differing::add);
         }
         try {
-            return new Reconciler(from, to, ledger, bothWays, () -> clock)
+            return new Reconciler(from, to, ledger, bothWays, () -> clock, (_, _) -> {})
                             .reconcile(List.copyOf(differing), stale::add)
                             .isEmpty()
                     && differing.isEmpty();
@@ -301,7 +301,7 @@ class ReconcilerTest {
     }
 
     private void copyCollection() throws RequestFailedException {
-        new Reconciler(from, to, ledger, false, () -> clock).copyCollection(KEY);
+        new Reconciler(from, to, ledger, false, () -> clock, (_, _) -> {}).copyCollection(KEY);
     }
 
     @Test
@@ -337,7 +337,7 @@ class ReconcilerTest {
     }
 
     private void reconcile(boolean bothWays) throws RequestFailedException {
-        new Reconciler(from, to, ledger, bothWays, () -> clock).reconcile(List.of(KEY), stale::add);
+        new Reconciler(from, to, ledger, bothWays, () -> clock, (_, _) -> {}).reconcile(List.of(KEY), stale::add);
     }
 
     private void reopen(Path state) throws CommandFailedException {
@@ -371,7 +371,7 @@ class ReconcilerTest {
         to.records.clear();
         to.rollbacks = List.of("salvaged at noon");
 
-        new Reconciler(from, to, ledger, false, () -> clock).requireNoRollback(Side.TO);
+        new Reconciler(from, to, ledger, false, () -> clock, (_, _) -> {}).requireNoRollback(Side.TO);
         reconcile(false);
         assertThat(to.text(KEY)).isEqualTo("a");
     }

@@ -15,6 +15,7 @@ import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.state.OpenTransactions;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.RecordCodecV1;
@@ -130,6 +131,10 @@ public final class Replay implements AutoCloseable {
 
     private final Archive archive;
     private final Bytes prefix;
+
+    /** The key of the marker of the Redis database that contains the prefix; empty for database 0. */
+    private final Bytes markerKey;
+
     private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
     private final Partitioning partitioning;
     private final Changes keys;
@@ -137,11 +142,13 @@ public final class Replay implements AutoCloseable {
     private final PageFile pageFile;
     private final OpenTransactions transactions = new OpenTransactions();
     private int partitionInFile = -1;
+    private boolean hasMarker;
 
     /** @param scratch a directory with space for the changes since the full backups, and for one partition's pages */
     public Replay(Catalog catalog, RestorePoint point, Collection<Integer> selected, Bytes prefix, Path scratch) {
         this.archive = catalog.archive;
         this.prefix = prefix;
+        this.markerKey = Databases.prefix(Databases.of(prefix));
         this.partitioning = new Partitioning(point.positions().size());
         this.keys = new Changes(Space.KEYS, scratch);
         this.pages = new Changes(Space.PAGES, scratch);
@@ -231,7 +238,7 @@ public final class Replay implements AutoCloseable {
             case Change.DeletePage(Bytes key) -> pages.sorter.add(new Item(number, key, index, Bytes.EMPTY));
             default ->
                 change.clientKey()
-                        .filter(key -> key.startsWith(prefix))
+                        .filter(key -> key.startsWith(prefix) || key.equals(markerKey))
                         .ifPresent(key -> keys.sorter.add(new Item(
                                 number,
                                 key,
@@ -284,9 +291,24 @@ public final class Replay implements AutoCloseable {
     private Iterator<KeyedRecord> records(int number) {
         Partition partition = partition(number);
         return untilEmpty(new Merge(number, keys)::next)
-                .filter(each -> each.key().startsWith(prefix) && !partition.isExpired(each.record()))
+                .filter(each -> !partition.isExpired(each.record()) && select(each))
                 .map(each -> new KeyedRecord(each.key(), partition.restored(each.record())))
                 .iterator();
+    }
+
+    /** Whether a record has the prefix. Remembers the marker, which precedes the keys of its database. */
+    private boolean select(KeyRecord each) {
+        hasMarker |= each.key().equals(markerKey)
+                && Databases.isMarker(markerKey, each.record().value());
+        return each.key().startsWith(prefix);
+    }
+
+    /**
+     * Whether the prefix lies within this Redis database, and the database had its marker. Valid once {@link #records}
+     * has returned a key.
+     */
+    public boolean isMarked(int database) {
+        return hasMarker && database == Databases.of(prefix);
     }
 
     /**

@@ -134,7 +134,7 @@ public final class RestoreCommand extends RemoteCommand {
         try {
             result = catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
-                    return run.run(new ImportInput.Records(replay.records(), replay::open));
+                    return run.run(new ImportInput.Records(replay.records(), replay::open, replay::isMarked));
                 } catch (IOException | InvalidTransferException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }

@@ -104,7 +104,8 @@ public final class MirrorCommand extends RemoteCommand {
                 Bytes.utf8(prefix),
                 bothWays,
                 LedgerV1.open(
-                        state, source.id() + " " + target.id() + " " + prefix, source.rollbacks(), target.rollbacks()));
+                        state, source.id() + " " + target.id() + " " + prefix, source.rollbacks(), target.rollbacks()),
+                out::note);
         if (metrics != null) {
             serve(metrics, mirror);
         }
