@@ -56,6 +56,7 @@ class MigrationIT {
                     .allMatch(millis -> Math.abs(millis - endMillis) < 30_000);
 
             assertEveryTypeAndDatabaseIsImported(cluster, programs, command);
+            assertDatabasesAreMappedAndLossesReported(cluster, programs, command);
         }
     }
 
@@ -100,6 +101,36 @@ class MigrationIT {
             assertThat(copy.ttl("list")).isBetween(3_000L, 3_700L);
             copy.select(0);
             assertThat(copy.keys("{redis:*")).as("the database is marked").isEmpty();
+        }
+    }
+
+    private void assertDatabasesAreMappedAndLossesReported(TestCluster cluster, Programs programs, String command)
+            throws IOException {
+        try (Jedis source = new Jedis("127.0.0.1", port);
+                Jedis copy =
+                        new Jedis(HostAndPort.from(cluster.redisAddress("w1").replace("redis://", "")))) {
+            source.auth("secret");
+            source.set("string", "v");
+            source.rpush("queue", "job");
+            source.pexpireAt("string", Long.MAX_VALUE / 2);
+            source.pexpireAt("queue", Long.MAX_VALUE);
+
+            assertThat(printed(programs, "", command + " --db 0:1 --strict", 0))
+                    .contains("--db 3:3")
+                    .doesNotContain("sharded");
+
+            assertThat(copy.exists("queue")).isFalse();
+            copy.select(1);
+            assertThat(copy.keys("*")).containsExactlyInAnyOrder("string", "queue");
+            for (String key : List.of("string", "queue")) {
+                assertThat(source.pexpireTime(key) - copy.pexpireTime(key)).isBetween(-30_000L, 30_000L);
+            }
+
+            source.pfadd("visitors", "a");
+            source.set("{redis:3}x", "v");
+            source.functionLoad("#!lua name=library\nredis.register_function('f', function() end)");
+            assertThat(printed(programs, "", command + " --dry-run --strict", 2))
+                    .contains("keys: visitors.", "keys: {redis:3}x.", "function libraries", "--db 0:1,3:3");
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisSockets;
 import io.quorate.core.collection.CollectionType;
@@ -38,12 +39,11 @@ public sealed interface ImportInput {
      * A running Redis or Valkey server.
      *
      * @param asJson whether collections are imported as JSON
-     * @param allDatabases whether the databases 1 to 255 follow database 0, each under its prefix
      */
-    record Redis(RedisSockets server, boolean asJson, boolean allDatabases) implements ImportInput {
+    record Redis(RedisSockets server, boolean asJson, DatabaseMapping databases) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
-            return new RedisSource(server, asJson, allDatabases);
+            return new RedisSource(server, asJson, databases);
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,7 @@ public final class Importer {
     private final LongConsumer progress;
     private final List<KeyedRecord> sample = new ArrayList<>();
     private int warnings;
+    private boolean hasWarned;
 
     /**
      * The result of an import.
@@ -97,8 +99,11 @@ public final class Importer {
             ImportMarkers markers =
                     new ImportMarkers(client, options, source, start.place().number() > 0);
             Result result = write(batches, markers, start, journal);
-            source.warnings().forEach(notes);
-            markers.warnings().forEach(notes);
+            List<String> losses = Stream.concat(source.warnings().stream(), markers.warnings().stream())
+                    .toList();
+            hasWarned = !losses.isEmpty();
+            losses.forEach(notes);
+            source.advice().forEach(notes);
             return result;
         }
     }
@@ -141,6 +146,11 @@ public final class Importer {
         boolean malformed =
                 counts.malformed() > 0 && (!options.skipMalformed() || counts.malformed() == counts.total());
         return new Result(counts, malformed || counts.refused() > 0 ? ExitCode.USAGE : ExitCode.OK, Optional.empty());
+    }
+
+    /** Whether the import has warned of data that it could not keep as it was. */
+    public boolean hasWarned() {
+        return hasWarned;
     }
 
     /** Returns the first records of the input. */
@@ -203,15 +213,20 @@ public final class Importer {
     }
 
     private Command.Put put(KeyedRecord each) {
-        long expiresMillis = each.record().expiresMillis();
-        Lifetime ttl = expiresMillis == Record.NEVER
-                ? Lifetime.FOREVER
-                : new Lifetime.For(Math.clamp(expiresMillis - clockMillis.getAsLong(), 1, Lifetime.MAX_MILLIS));
         return new Command.Put(
                 each.key(),
                 each.record().value(),
                 options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS,
-                ttl);
+                lifetime(each.record().expiresMillis()));
+    }
+
+    /** A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have. */
+    private Lifetime lifetime(long expiresMillis) {
+        if (expiresMillis == Record.NEVER) {
+            return Lifetime.FOREVER;
+        }
+        long ttlMillis = Math.max(1, expiresMillis - clockMillis.getAsLong());
+        return ttlMillis > Lifetime.MAX_MILLIS ? new Lifetime.Until(expiresMillis) : new Lifetime.For(ttlMillis);
     }
 
     private ImportCounts counts(Batch batch, List<BulkResult> outcomes) {

@@ -21,6 +21,11 @@ public interface RecordSource extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns remarks that report no loss, such as a better option. */
+    default List<String> advice() {
+        return List.of();
+    }
+
     /** Whether the source has the marker of this Redis database, although the marker is not among its entries. */
     default boolean isMarked(int database) {
         return false;

@@ -5,7 +5,9 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.collection.CollectionRead;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.RedisCollections;
+import io.quorate.cli.source.RedisLosses;
 import io.quorate.cli.source.RedisSockets;
 import io.quorate.core.redis.Databases;
 import java.io.IOException;
@@ -13,8 +15,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
@@ -48,29 +55,43 @@ final class RedisSource implements RecordSource {
 
     private final boolean asJson;
     private final RedisSockets server;
-    private final List<String> warnings;
-    private final boolean allDatabases;
-    private final Deque<Integer> laterDatabases = new ArrayDeque<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final RedisLosses losses;
+    private final DatabaseMapping mapping;
+
+    /** The server's databases that have keys. */
+    private final List<Integer> used = new ArrayList<>();
+
+    /** The destination of each database that is imported. */
+    private final SortedMap<Integer, Integer> targets;
+
+    private final Deque<Integer> unread;
     private final Deque<byte[]> page = new ArrayDeque<>();
     private byte[] cursor = ScanParams.SCAN_POINTER_START_BINARY;
 
     /** The database under whose prefix the keys are stored. */
     private int destination;
 
-    private boolean lastPage;
+    private int selected;
+    private boolean hasKeysForDatabase0;
+    private boolean lastPage = true;
     private long fetchedMillis;
 
-    RedisSource(RedisSockets server, boolean asJson, boolean allDatabases) throws IOException {
-        this.allDatabases = allDatabases;
+    RedisSource(RedisSockets server, boolean asJson, DatabaseMapping mapping) throws IOException {
+        this.mapping = mapping;
+        this.selected = server.address().database().orElse(0);
         this.server = server;
         this.asJson = asJson;
         try {
             this.redis = new Jedis(server, server.config());
             this.values = new Connection(server, server.config());
-            this.warnings = new ArrayList<>(inspectServer());
+            inspectServer();
         } catch (JedisException e) {
             throw server.withAdvice(e);
         }
+        this.losses = new RedisLosses(redis);
+        this.targets = mapping.resolve(used);
+        this.unread = new ArrayDeque<>(targets.keySet());
     }
 
     @Override
@@ -80,28 +101,43 @@ final class RedisSource implements RecordSource {
                 fetchPage();
             }
             if (page.isEmpty()) {
-                return Optional.ofNullable(laterDatabases.poll())
+                return Optional.ofNullable(unread.poll())
                         .map(database -> new Entry("database " + database, select(database)));
             }
             byte[] key = page.remove();
+            if (destination == 0) {
+                hasKeysForDatabase0 = true;
+                int other = Databases.of(Bytes.wrap(key));
+                if (other > 0 && targets.containsValue(other)) {
+                    losses.add(RedisLosses.Loss.OTHER_DATABASE, key);
+                }
+            }
             return Optional.of(new Entry("key " + Bytes.wrap(stored(key)), readValue(key)));
         } catch (JedisException e) {
             throw server.withAdvice(e);
         }
     }
 
-    /** Moves on to another database, and returns its marker. */
+    /** Moves on to the next database, and returns the marker of its destination. */
     private ParseResult select(int database) {
-        try {
-            redis.select(database);
-        } catch (JedisDataException denied) {
-            warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
-            return new ParseResult.Blank();
+        if (database != selected) {
+            try {
+                redis.select(database);
+            } catch (JedisDataException denied) {
+                if (!mapping.includesOthers()) {
+                    return new ParseResult.Unsupported("the server rejected SELECT: " + denied.getMessage());
+                }
+                warnings.add("Warning: database " + database + " was not imported, because the server denied SELECT.");
+                return new ParseResult.Blank();
+            }
+            values.select(database);
+            selected = database;
         }
-        values.select(database);
-        destination = database;
+        destination = Objects.requireNonNull(targets.get(database));
         lastPage = false;
-        return ParseResult.of(Databases.prefix(database).toArray(), Databases.MARKER, Record.NEVER);
+        return destination == 0
+                ? new ParseResult.Blank()
+                : ParseResult.of(Databases.prefix(destination).toArray(), Databases.MARKER, Record.NEVER);
     }
 
     private byte[] stored(byte[] key) {
@@ -125,12 +161,17 @@ final class RedisSource implements RecordSource {
 
     private ParseResult readValue(byte[] key) {
         long ttlMillis = values.getIntegerReply();
-        long expiresMillis = ttlMillis == NO_EXPIRY ? Record.NEVER : fetchedMillis + ttlMillis;
+        // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
+        long expiresMillis = ttlMillis == NO_EXPIRY
+                ? Record.NEVER
+                : fetchedMillis + Math.min(ttlMillis, Record.NEVER - 1 - fetchedMillis);
         try {
             byte[] value = values.getBinaryBulkReply();
-            return value == null
-                    ? new ParseResult.Blank()
-                    : ParseResult.of(stored(key), Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
+            if (value == null) {
+                return new ParseResult.Blank();
+            }
+            losses.checkString(key, Bytes.wrap(value));
+            return ParseResult.of(stored(key), Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
         } catch (JedisDataException error) {
             if (!String.valueOf(error.getMessage()).startsWith("WRONGTYPE")) {
                 throw error;
@@ -157,6 +198,13 @@ final class RedisSource implements RecordSource {
             }
             ElementSpool elements = new ElementSpool();
             if (new RedisCollections(redis, key, elements).read(type) && !elements.isEmpty()) {
+                if (type.equals("hash")) {
+                    losses.checkHash(
+                            key,
+                            StreamSupport.stream(elements.spliterator(), false)
+                                    .map(field -> field.parts().getFirst().toArray())
+                                    .iterator());
+                }
                 return ParseResult.of(parsed.record(), elements);
             }
             elements.close();
@@ -169,7 +217,11 @@ final class RedisSource implements RecordSource {
         ArrayNode array = MAPPER.createArrayNode();
         try {
             switch (type) {
-                case "hash" -> redis.hgetAll(key).forEach((field, value) -> object.put(text(field), text(value)));
+                case "hash" -> {
+                    Map<byte[], byte[]> fields = redis.hgetAll(key);
+                    fields.forEach((field, value) -> object.put(text(field), text(value)));
+                    losses.checkHash(key, fields.keySet().iterator());
+                }
                 case "list" -> redis.lrange(key, 0, -1).forEach(each -> array.add(text(each)));
                 case "set" ->
                     redis.smembers(key).stream().map(RedisSource::text).sorted().forEach(array::add);
@@ -181,7 +233,7 @@ final class RedisSource implements RecordSource {
             return new ParseResult.Unsupported(
                     "this " + type + " contains bytes that are not UTF-8, which JSON cannot represent");
         }
-        return ParseResult.of(key, Value.json((array.isEmpty() ? object : array).toString()), expiresMillis);
+        return ParseResult.of(stored(key), Value.json((array.isEmpty() ? object : array).toString()), expiresMillis);
     }
 
     private static String text(byte[] bytes) {
@@ -190,11 +242,28 @@ final class RedisSource implements RecordSource {
 
     @Override
     public List<String> warnings() {
-        return warnings;
+        Stream<String> lacking = omitted()
+                .filter(_ -> mapping.includesOthers())
+                .map(text -> "Warning: the cluster has only the databases 0 to " + (Databases.COUNT - 1) + ". " + text);
+        return Stream.of(warnings.stream(), lacking, losses.warnings().stream())
+                .flatMap(lines -> lines)
+                .toList();
     }
 
-    /** Finds the databases, and returns warnings about keys that the import cannot see: other shards, other databases, or a stale replica. */
-    private List<String> inspectServer() {
+    @Override
+    public List<String> advice() {
+        return Stream.concat(
+                        omitted().filter(_ -> !mapping.includesOthers()),
+                        mapping.suggestion(used).filter(_ -> hasKeysForDatabase0).stream())
+                .toList();
+    }
+
+    private Stream<String> omitted() {
+        return used.stream().filter(database -> !targets.containsKey(database)).map(DatabaseMapping::omitted);
+    }
+
+    /** Finds the databases, and warns of data that the import cannot see: other shards, functions, or a stale replica. */
+    private void inspectServer() {
         List<String> info;
         try {
             info = redis.info().lines().toList();
@@ -202,27 +271,23 @@ final class RedisSource implements RecordSource {
             if (String.valueOf(denied.getMessage()).startsWith("NOAUTH")) {
                 throw denied;
             }
-            return List.of(modeByHello()
+            warnings.add(modeByHello()
                     .map(mode -> mode.equals("cluster") ? ONE_SHARD : NO_INFO + " other databases have keys.")
                     .orElse(NO_INFO + " this is one shard of a Redis Cluster, or other databases have keys."));
+            return;
         }
-        List<String> warnings = new ArrayList<>();
         for (String line : info) {
             if (line.equals("cluster_enabled:1")) {
                 warnings.add(ONE_SHARD);
             } else if (line.equals("master_link_status:down")) {
                 warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
+            } else if (line.matches("number_of_libraries:[1-9]\\d*")) {
+                warnings.add(
+                        "Warning: the server has function libraries, which are not imported; FCALL is not supported.");
             } else if (line.matches("db\\d{1,9}:.*")) {
-                int database = Integer.parseInt(line.substring(2, line.indexOf(':')));
-                if (allDatabases && database > 0 && database < Databases.COUNT) {
-                    laterDatabases.add(database);
-                } else if (database != server.address().database().orElse(0)) {
-                    warnings.add("Database %1$s also has keys. To import them, end the address with /%1$s."
-                            .formatted(database));
-                }
+                used.add(Integer.parseInt(line.substring(2, line.indexOf(':'))));
             }
         }
-        return warnings;
     }
 
     /** No ACL can deny HELLO, but servers before Redis 6 and some proxies do not support it. */

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Lifetime;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.transfer.Importer.Result;
@@ -138,9 +137,9 @@ class ImporterTest {
                 "2 written, 1 skipped (1 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.records.get(Bytes.utf8("soon")))
                 .hasToString("{\"value\":\"v\",\"expiresMillis\":" + (NOW_MILLIS + 1) + "}");
-        // The maximum TTL.
+        // It is beyond the maximum TTL.
         assertThat(cluster.records.get(Bytes.utf8("late")))
-                .hasToString("{\"value\":\"v\",\"expiresMillis\":" + (NOW_MILLIS + Lifetime.MAX_MILLIS) + "}");
+                .hasToString("{\"value\":\"v\",\"expiresMillis\":" + (Long.MAX_VALUE - 1) + "}");
     }
 
     @Test

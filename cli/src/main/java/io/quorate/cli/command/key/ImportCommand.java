@@ -8,6 +8,7 @@ import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
+import io.quorate.cli.source.DatabaseMapping;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisAddress;
 import io.quorate.cli.source.RedisSockets;
@@ -20,6 +21,8 @@ import io.quorate.client.QuorateClient;
 import io.quorate.server.tls.InvalidCertificateException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,20 @@ public final class ImportCommand extends RemoteCommand {
 
     @Option(names = "--prefix-with", paramLabel = "TEXT", description = "Prepends this text to every key.")
     private String keyPrefix = "";
+
+    @Option(
+            names = "--db",
+            paramLabel = "FROM:TO",
+            split = ",",
+            description = "Imports only the Redis database FROM, into database TO; may be repeated. Job queues and most"
+                    + " scripts require a database from 1 to 255, as with --db 0:1.")
+    private List<String> databases = new ArrayList<>();
+
+    @Option(
+            names = "--strict",
+            description = "Exits with code 2 if there is a warning, such as for the TTLs of hash fields. The keys are"
+                    + " still written, unless --dry-run is given.")
+    private boolean strict;
 
     @Option(names = "--if-absent", description = "Writes only keys that do not exist yet.")
     private boolean onlyAbsent;
@@ -129,6 +146,10 @@ public final class ImportCommand extends RemoteCommand {
         if (result.exitCode() != ExitCode.OK) {
             throw new CommandFailedException(result.exitCode(), failureMessage(result.stopped(), resumeHint));
         }
+        if (strict && run.hasWarned()) {
+            throw CommandFailedException.usage("--strict does not allow the warnings above."
+                    + (dryRun ? "" : " The keys that were written remain in the cluster."));
+        }
     }
 
     private ImportInput input() throws CommandFailedException {
@@ -140,9 +161,15 @@ public final class ImportCommand extends RemoteCommand {
                 && redis.filter(RedisAddress::tls).isEmpty()) {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
+        if (!databases.isEmpty() && (redis.isEmpty() || !keyPrefix.isEmpty())) {
+            throw CommandFailedException.usage("--db requires a redis:// address, and cannot be combined with"
+                    + " --prefix-with. A prefix that starts with {redis:1} also imports into database 1.");
+        }
         if (redis.isPresent()) {
-            return new ImportInput.Redis(
-                    sockets(redis.get()), asJson, redis.get().database().isEmpty() && keyPrefix.isEmpty() && !asJson);
+            DatabaseMapping mapping = databases.isEmpty()
+                    ? DatabaseMapping.of(redis.get(), asJson || !keyPrefix.isEmpty())
+                    : DatabaseMapping.parse(redis.get(), databases);
+            return new ImportInput.Redis(sockets(redis.get()), asJson, mapping);
         }
         if (location.isStandardStream()) {
             return new ImportInput.StandardInput(System.in, quotes);

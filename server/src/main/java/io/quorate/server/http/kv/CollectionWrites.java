@@ -5,6 +5,7 @@ import io.quorate.api.Condition;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Problem;
+import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.json.ElementJson;
 import io.quorate.core.redis.Reply;
@@ -88,7 +89,9 @@ final class CollectionWrites {
         if (until.isEmpty()) {
             return parameters.ttl().orElse(Lifetime.FOREVER);
         }
-        if (!until.get().matches("\\d{1,18}") || parameters.ttl().isPresent()) {
+        boolean isTime = until.get().matches("\\d{1,19}")
+                && Long.compareUnsigned(Long.parseUnsignedLong(until.get()), Record.NEVER) < 0;
+        if (!isTime || parameters.ttl().isPresent()) {
             throw ProblemException.badRequest(
                     "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
         }
