@@ -1,0 +1,78 @@
+package io.quorate.acceptance.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.Quorate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Creates the role and the user of {@code docs/redis.md} under {@code quorate up --secure}, and uses its URL. */
+class ExampleRoleIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String PASSWORD = "the-password-of-app";
+    private static final Path DIRECTORY = Quorate.freshDirectory("example-role");
+    private static final Path DATA = DIRECTORY.resolve("quorate-data");
+    private static final Path OUTPUT = DIRECTORY.resolve("up.txt");
+    private static final int PORT = PortBlock.free();
+    private static final Process UP = Quorate.start(
+            OUTPUT,
+            Map.of(),
+            List.of("up", "--secure", "--workers=3", "--partitions=4", "--port=" + PORT, "--data=" + DATA));
+
+    @BeforeAll
+    static void followTheManual() throws IOException {
+        await("a secure cluster")
+                .atMost(TIMEOUT)
+                .until(() -> Files.readString(OUTPUT).contains("CA certificate"));
+        Path password = Files.writeString(DIRECTORY.resolve("password"), PASSWORD);
+        succeed(inManual("quorate (role set [^`\n]*)").replace("'", ""));
+        succeed(inManual("quorate (user set [^#\n]*)"), "--password-file=" + password);
+    }
+
+    @AfterAll
+    static void end() {
+        UP.destroyForcibly().onExit().join();
+    }
+
+    private static String inManual(String pattern) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(Path.of("../docs/redis.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private static void succeed(String command, String... more) {
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.addAll(List.of(more));
+        arguments.add("--data=" + DATA);
+        Quorate.Ended ended = Quorate.run(Map.of(), arguments);
+        assertThat(ended.exitCode()).as(ended.output()).isZero();
+    }
+
+    private static String url(int worker) throws IOException {
+        return inManual("`(rediss://app:[^`]*)`")
+                .replace("PASSWORD", PASSWORD)
+                .replace(":7001", ":" + (PORT - 1_000 + worker))
+                .replace("/path/to", DIRECTORY.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"celery_tasks.py", "rq_jobs.py"})
+    void theProgramRuns(String program) throws Exception {
+        ExternalPrograms.run(program, List.of(url(1), url(2)));
+    }
+}
