@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -106,6 +108,23 @@ class DatabaseTransferIT {
         assertSurvivesAFlushOfDatabase0(3, "jobs:1");
         assertThat(restored).contains("1 written").doesNotContain("Warning");
         assertThat(unmarked).contains("belong to database 0");
+    }
+
+    @Test
+    void aFailedImportLeavesNoVisibleKey() throws IOException {
+        String entries = IntStream.concat(IntStream.rangeClosed(1, 600), IntStream.of(1))
+                .mapToObj(id -> "{'id':'" + id + "-0','fields':[{'field':'f','value':'v'}]}")
+                .collect(Collectors.joining(","));
+        input("{'key':'{redis:8}events','type':'stream','elements':[" + entries + "]}");
+
+        assertThat(quorate("import in", 2)).contains("must ascend");
+
+        redis.select(8);
+        assertThat(redis.keys("*")).isEmpty();
+        assertThat(redis.scan("0").getResult()).isEmpty();
+        assertThat(redis.dbSize()).isZero();
+        assertThat(redis.randomKey()).isNull();
+        assertThat(redis.eval("return #redis.call('KEYS', '*')")).isEqualTo(0L);
     }
 
     @Test

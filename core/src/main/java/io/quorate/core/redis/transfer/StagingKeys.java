@@ -3,7 +3,9 @@ package io.quorate.core.redis.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
+import io.quorate.api.Record;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.CollectionType;
 import java.util.HexFormat;
 
 /**
@@ -38,6 +40,13 @@ public final class StagingKeys {
                 return staging;
             }
         }
+    }
+
+    /** Whether a record is an unfinished upload. Listings omit it, because its client may have failed. */
+    public static boolean isUpload(Bytes key, Record record) {
+        return record.expiresMillis() != Record.NEVER
+                && matches(key)
+                && CollectionType.of(record.value()).isPresent();
     }
 
     /** Whether a collection with this key is an unfinished upload. */

@@ -5,6 +5,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.List;
@@ -51,7 +52,9 @@ final class ScannedKeys {
     private void apply(Change change) {
         if (change instanceof Change.Clear(KeyRanges cleared)) {
             expiries.keySet().removeIf(cleared::contains);
-        } else if (change instanceof Change.Put put && covers(put.key())) {
+        } else if (change instanceof Change.Put put
+                && covers(put.key())
+                && !StagingKeys.isUpload(put.key(), put.record())) {
             expiries.put(put.key(), put.record().expiresMillis());
         } else {
             change.clientKey().ifPresent(expiries::remove);

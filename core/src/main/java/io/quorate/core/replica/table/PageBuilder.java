@@ -8,6 +8,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.scan.OmittedValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,9 @@ final class PageBuilder {
     void examine(Bytes key, Lookup state) {
         examined++;
         bytesExamined += state instanceof Lookup.Found(Record found) ? bytes(key, found) : key.length();
-        if (state instanceof Lookup.Found(Record record) && !record.expiredAt(logTimeMillis)) {
+        if (state instanceof Lookup.Found(Record record)
+                && !record.expiredAt(logTimeMillis)
+                && !StagingKeys.isUpload(key, record)) {
             count++;
             expiresMillis = Math.min(expiresMillis, record.expiresMillis());
             if (request.detail() != ScanDetail.COUNT) {
