@@ -4,6 +4,7 @@ import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.message.PartitionReport;
+import io.quorate.core.replica.state.DiskReserve;
 import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.worker.ReplicaTotals;
 import io.quorate.server.config.Setting;

@@ -1,12 +1,10 @@
-package io.quorate.server.wiring.worker;
-
-import io.quorate.core.replica.state.DiskSpace;
+package io.quorate.core.replica.state;
 
 /**
  * Classifies the free space of a worker's disk. Once it is below DISK_RESERVE, the consumers of queues may use half of what
  * is left. The other half is for deletions, which need room in the log and the store before they free any.
  */
-final class DiskReserve {
+public final class DiskReserve {
 
     /** Consumers always leave this much, or an eighth of a smaller reserve. */
     private static final long MIN_KEPT_BYTES = 32L << 20;
@@ -15,12 +13,12 @@ final class DiskReserve {
     private DiskSpace space = DiskSpace.SUFFICIENT;
     private long keptBytes;
 
-    DiskReserve(long reserveBytes) {
+    public DiskReserve(long reserveBytes) {
         this.reserveBytes = reserveBytes;
     }
 
     /** @param freeBytes negative if unknown */
-    DiskSpace update(long freeBytes) {
+    public DiskSpace update(long freeBytes) {
         long eighth = reserveBytes / 8;
         if (space == DiskSpace.SUFFICIENT) {
             keptBytes = Math.max(freeBytes / 2, Math.min(MIN_KEPT_BYTES, eighth));

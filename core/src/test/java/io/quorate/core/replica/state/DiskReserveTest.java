@@ -1,11 +1,10 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.core.replica.state;
 
 import static io.quorate.core.replica.state.DiskSpace.EXHAUSTED;
 import static io.quorate.core.replica.state.DiskSpace.LOW;
 import static io.quorate.core.replica.state.DiskSpace.SUFFICIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.replica.state.DiskSpace;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
