@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class StoringWorker implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** A value has the suffix {@code +ttl} if it was written with a TTL. */
+    /** A value has the suffix {@code +ttl} if it was written with a TTL or an expiry time. */
     final Map<String, String> values = new ConcurrentSkipListMap<>();
 
     /** The number of batches that are accepted before the disk is full. */
@@ -52,7 +52,8 @@ final class StoringWorker implements AutoCloseable {
                     ? item.path("value").asString()
                     : new String(
                             Base64.getDecoder().decode(item.path("valueBase64").asString()), StandardCharsets.UTF_8);
-            values.put(item.path("key").asString(), value + (item.has("ttl") ? "+ttl" : ""));
+            values.put(
+                    item.path("key").asString(), value + (item.has("ttl") || item.has("expiresMillis") ? "+ttl" : ""));
         }
         String applied = ",{'status':201,'revision':'7-41','existed':false}";
         respond(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
