@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restores a backup, including revisions, into a running cluster that has no keys.",
-            "With --prefix, writes the matching keys into any cluster as new versions."
+            "With --prefix, writes the matching keys into any cluster as new versions. In another cluster, the"
+                    + " fencing tokens of locks can be lower than before."
         })
 public final class RestoreCommand extends RemoteCommand {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)

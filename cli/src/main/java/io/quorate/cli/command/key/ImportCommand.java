@@ -39,7 +39,8 @@ import picocli.CommandLine.Option;
             "FILE may also be redis://HOST:PORT[/DATABASE], a CSV file, or the output of 'etcdctl get -w"
                     + " json' or 'consul kv export'.",
             "The import is not atomic: records written before a failure stay written. Running it again"
-                    + " is safe and writes the same values."
+                    + " is safe and writes the same values.",
+            "Keys get new revisions, so the fencing tokens of locks can be lower than in the source."
         })
 public final class ImportCommand extends RemoteCommand {
     @Mixin
