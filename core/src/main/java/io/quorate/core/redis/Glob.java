@@ -43,10 +43,14 @@ public final class Glob {
         return pattern.slice(0, length);
     }
 
-    /** Charges the budget for the most steps that matching can take, and then matches. */
+    /** Returns the most steps that matching this key can take. */
+    public long maxSteps(Bytes key) {
+        return (long) key.length() * Math.min(key.length() + 1, pattern.length());
+    }
+
+    /** Charges the budget for those steps, and then matches. */
     public boolean matches(Bytes key, Budget budget) {
-        long steps = (long) key.length() * Math.min(key.length() + 1, pattern.length());
-        return budget.charge(steps / STEPS_PER_WORK) && matches(key);
+        return budget.charge(maxSteps(key) / STEPS_PER_WORK) && matches(key);
     }
 
     public boolean matches(Bytes key) {

@@ -7,7 +7,6 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.access.Permissions;
-import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Databases;
@@ -33,8 +32,8 @@ import java.util.function.Supplier;
  * under a database's prefix can have such keys. The marker is looked up before that page is read.
  */
 final class DatabaseScans implements AtomicPage.Host {
-    /** How long keys are matched before the event loop does other work. */
-    private static final long SLICE_NANOS = 2 * Now.NANOS_PER_MILLI;
+    /** The steps of matching, a few milliseconds, after which the event loop does other work. */
+    private static final long SLICE_STEPS = 1_000_000;
 
     private final Cluster cluster;
     private final int database;
@@ -78,13 +77,14 @@ final class DatabaseScans implements AtomicPage.Host {
 
     /** Matches in slices, because one long key can take milliseconds. It skips the rest once the client has gone. */
     void forEachMatch(List<KeyedRecord> records, Glob glob, Consumer<KeyedRecord> action, Runnable onEnd) {
-        long endNanos = nanos() + SLICE_NANOS;
+        long steps = 0;
         for (int index = 0; index < records.size() && !isAbandoned(); index++) {
-            if (index > 0 && nanos() - endNanos > 0) {
+            if (steps > SLICE_STEPS) {
                 List<KeyedRecord> rest = records.subList(index, records.size());
                 cluster.after(1, () -> forEachMatch(List.copyOf(rest), glob, action, onEnd));
                 return;
             }
+            steps += glob.maxSteps(records.get(index).key());
             if (glob.matches(records.get(index).key())) {
                 action.accept(records.get(index));
             }
