@@ -217,7 +217,7 @@ class GreedyClientsIT {
                                 Files.readAllLines(Path.of("/proc/net/tcp")).stream(),
                                 Files.readAllLines(Path.of("/proc/net/tcp6")).stream())
                         .filter(line -> line.matches(ports))
-                        .map(line -> line.strip().split(" +")[5].split(":")))
+                        .map(line -> line.strip().split(" +", -1)[5].split(":", -1)))
                 .singleElement()
                 .satisfies(timer -> {
                     assertThat(timer[0]).isEqualTo("02");
