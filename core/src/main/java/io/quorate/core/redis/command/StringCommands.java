@@ -17,6 +17,9 @@ import java.util.Optional;
 /** Commands that read a value or change part of it. */
 final class StringCommands {
 
+    /** Redis refuses a longer string too, so that is an ordinary error, which rolls nothing back. */
+    private static final long REDIS_MAX_BYTES = 512L << 20;
+
     private StringCommands() {}
 
     static List<CommandSpec<LeaderCommand>> all() {
@@ -111,6 +114,9 @@ final class StringCommands {
     private static Reply overwrite(Keyspace keyspace, Bytes key, long offset, Bytes part, String event)
             throws CommandException {
         Bytes old = Values.bytes(keyspace, key);
+        if (offset > REDIS_MAX_BYTES - part.length()) {
+            throw new CommandException(Errors.TOO_LONG);
+        }
         if (offset > keyspace.context().maxValueBytes() - part.length()) {
             throw CommandException.limit(Errors.TOO_LONG);
         }
