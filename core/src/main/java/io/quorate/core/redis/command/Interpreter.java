@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -46,8 +45,8 @@ public final class Interpreter {
     private static final int ARGUMENT_WORK = 10;
 
     /** The commands that a script can call in Redis 7.2, but not here. */
-    private static final Set<String> MISSING_IN_SCRIPTS =
-            Set.of(("DUMP FLUSHALL FLUSHDB GEOADD GEODIST GEOHASH GEOPOS GEORADIUS GEORADIUS_RO GEORADIUSBYMEMBER"
+    private static final List<String> MISSING_IN_SCRIPTS =
+            List.of(("DUMP FLUSHALL FLUSHDB GEOADD GEODIST GEOHASH GEOPOS GEORADIUS GEORADIUS_RO GEORADIUSBYMEMBER"
                             + " GEORADIUSBYMEMBER_RO GEOSEARCH GEOSEARCHSTORE INFO LASTSAVE LCS MOVE PFADD PFCOUNT PFMERGE"
                             + " PUBSUB RANDOMKEY RESTORE SELECT SORT SORT_RO SWAPDB")
                     .split(" "));
