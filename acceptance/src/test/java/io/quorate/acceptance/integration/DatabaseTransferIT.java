@@ -70,7 +70,7 @@ class DatabaseTransferIT {
         input("{'key':'a','value':'1'}", "{'key':'q','type':'list','elements':[{'value':'1'}]}");
 
         assertThat(quorate("import in --prefix-with {redis:1}"))
-                .contains("2 written")
+                .contains("2 written", "fencing tokens")
                 .doesNotContain("Warning");
 
         assertSurvivesAFlushOfDatabase0(1, "a", "q");
@@ -106,7 +106,7 @@ class DatabaseTransferIT {
         redis.select(0);
         assertThat(redis.keys("{redis:[34]}*")).containsExactly("{redis:4}jobs:1");
         assertSurvivesAFlushOfDatabase0(3, "jobs:1");
-        assertThat(restored).contains("1 written").doesNotContain("Warning");
+        assertThat(restored).contains("1 written", "fencing tokens").doesNotContain("Warning");
         assertThat(unmarked).contains("belong to database 0");
     }
 

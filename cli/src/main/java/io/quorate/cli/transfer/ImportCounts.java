@@ -3,6 +3,7 @@ package io.quorate.cli.transfer;
 import io.quorate.client.BulkResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The number of records of an import by outcome.
@@ -25,6 +26,14 @@ public record ImportCounts(
     static final ImportCounts REFUSED = new ImportCounts(0, 0, 0, 0, 1, 0, 0);
     static final ImportCounts UNKNOWN = new ImportCounts(0, 0, 0, 0, 0, 1, 0);
     static final ImportCounts WRITTEN_OR_EXISTING = new ImportCounts(0, 0, 0, 0, 0, 0, 1);
+
+    /** Returns the note for keys that had revisions in their source, if any were written. */
+    public Optional<String> revisionNote() {
+        return Optional.of(
+                        "The keys have new revisions. If you move locks here from another cluster, their fencing tokens"
+                                + " can be lower than before.")
+                .filter(_ -> written + writtenOrExisting > 0);
+    }
 
     static ImportCounts of(BulkResult outcome) {
         return switch (outcome) {

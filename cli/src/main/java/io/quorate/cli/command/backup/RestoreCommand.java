@@ -147,7 +147,7 @@ public final class RestoreCommand extends RemoteCommand {
         json.putAll(BackupTargetCommands.json(point));
         out.print("as of " + point.time() + ": " + result.counts(), json);
         if (result.exitCode() == ExitCode.OK) {
-            hint(result.counts(), point).ifPresent(out::note);
+            hint(result.counts(), point).or(result.counts()::revisionNote).ifPresent(out::note);
         } else {
             throw new CommandFailedException(
                     result.exitCode(),

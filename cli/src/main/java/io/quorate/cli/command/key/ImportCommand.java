@@ -147,6 +147,9 @@ public final class ImportCommand extends RemoteCommand {
         if (result.exitCode() != ExitCode.OK) {
             throw new CommandFailedException(result.exitCode(), failureMessage(result.stopped(), resumeHint));
         }
+        if (!dryRun && location.redis().isEmpty()) {
+            result.counts().revisionNote().ifPresent(out::note);
+        }
         if (strict && run.hasWarned()) {
             throw CommandFailedException.usage("--strict does not allow the warnings above."
                     + (dryRun ? "" : " The keys that were written remain in the cluster."));

@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
         name = "mirror",
         description = {
             "Continuously replicates this cluster's keys to another cluster, until Ctrl-C.",
-            "After an outage of any length, it finds and repairs every difference, including deletions."
+            "After an outage of any length, it finds and repairs every difference, including deletions.",
+            "Copies get new revisions, so the fencing tokens of locks can be lower than in the source."
         })
 public final class MirrorCommand extends RemoteCommand {
     private static final long POLL_MILLIS = 200;
