@@ -93,10 +93,12 @@ class TlsIT {
     void a_node_without_a_valid_certificate_is_rejected() throws Exception {
         Path directory = Quorate.freshDirectory("tls-parts");
         CertificateAuthority authority = CertificateAuthority.create("Test", LIFE);
-        for (String id : List.of("c1", "c2", "c3", "w1", "w2", "w4")) {
-            MixedReleaseCluster.certify(directory, id, authority, authority);
+        CertificateAuthority stranger = CertificateAuthority.create("Test", LIFE);
+        // The controllers must not form their group yet, because a new cluster does not require TLS.
+        List<String> untrusted = List.of("c2", "c3", "w3");
+        for (String id : MixedReleaseCluster.ALL) {
+            MixedReleaseCluster.certify(directory, id, authority, untrusted.contains(id) ? stranger : authority);
         }
-        MixedReleaseCluster.certify(directory, "w3", authority, CertificateAuthority.create("Test", LIFE));
         SSLContext w1 = context(directory.resolve("w1"));
 
         try (MixedReleaseCluster parts =
@@ -106,7 +108,9 @@ class TlsIT {
             assertThat(heartbeatOfW2(parts.address("c1").replace("https:", "http:"), w1))
                     .contains("https instead of http");
 
-            MixedReleaseCluster.certify(directory, "w3", authority, authority);
+            for (String id : untrusted) {
+                MixedReleaseCluster.certify(directory, id, authority, authority);
+            }
             parts.awaitPrinted("w3", "w3 connected to w1");
             parts.awaitPrinted("w1", "w1 connected to w3");
         }
