@@ -203,6 +203,17 @@ public final class MixedReleaseCluster implements AutoCloseable {
         });
     }
 
+    /** Waits until the active controller has read new statistics from every worker, whatever their releases. */
+    public void awaitStatistics() {
+        long startNanos = System.nanoTime();
+        await("the statistics of all workers").atMost(TIMEOUT).untilAsserted(() -> {
+            long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            assertThat(get("c1", "/ui/api/overview").path("workers"))
+                    .hasSize(4)
+                    .allMatch(worker -> worker.path("ageMillis").asLong() < waitedMillis);
+        });
+    }
+
     /** Returns the cluster's feature level. */
     public int level() {
         return get("c1", "/health").path("clusterLevel").asInt(0);

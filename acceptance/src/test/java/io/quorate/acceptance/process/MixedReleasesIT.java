@@ -73,6 +73,11 @@ class MixedReleasesIT {
 
     @Test
     void the_previous_release_is_upgraded_under_load(TestReporter reporter) throws Exception {
+        upgrade("0.3.0", "7bc4e7f2", FeatureLevel.V0_3, reporter);
+    }
+
+    @Test
+    void the_second_release_is_upgraded_under_load(TestReporter reporter) throws Exception {
         upgrade("0.2.0", "767935b0", 3, reporter);
     }
 
@@ -111,7 +116,11 @@ class MixedReleasesIT {
                 redisClients.forEach(redis -> load.add(Thread.ofVirtual().start(() -> sendStrings(redis))));
             }
 
-            List.of("w1", "c1", "w2", "c2", "w3").forEach(id -> parts.replace(id, present));
+            parts.replace("w1", present);
+            if (level == FeatureLevel.V0_3) {
+                parts.awaitStatistics();
+            }
+            List.of("c1", "w2", "c2", "w3").forEach(id -> parts.replace(id, present));
             // The next active controller runs the current release, and the earlier release must read what it commits.
             parts.replace("c3", earlier);
             assertThat(parts.level()).isEqualTo(level);
@@ -133,9 +142,11 @@ class MixedReleasesIT {
             assertThat(failures).isEmpty();
             assertThat(List.of(byClient, byCurl)).allMatch(count -> count.get() > 0);
             assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
-            assertThat(parts.endOfStart("w1", earlier))
-                    .as(version)
-                    .contains("has format 2", "start the release that wrote it");
+            if (level < FeatureLevel.CURRENT) {
+                assertThat(parts.endOfStart("w1", earlier))
+                        .as(version)
+                        .contains("has format 2", "start the release that wrote it");
+            }
         }
     }
 
@@ -158,7 +169,13 @@ class MixedReleasesIT {
     private void replaceTheLastDuringABackup(MixedReleaseCluster parts, Path present) {
         Path backup = relative(Quorate.freshDirectory("mixed-backup"));
         succeed(parts, "backup start " + backup);
-        finishUpgradeUnderRedisLoad(parts, present);
+        if (parts.level() < FeatureLevel.V0_3) {
+            finishUpgradeUnderRedisLoad(parts, present);
+        } else {
+            parts.awaitStatistics();
+            finishUpgrade(parts, present);
+            awaitRedisRounds();
+        }
         succeed(parts, "backup stop");
         assertThat(Quorate.run(Map.of(), List.of("backup", "verify", backup.toString())))
                 .satisfies(verified ->
