@@ -408,6 +408,14 @@ public final class ClusterUnderTest implements AutoCloseable {
         return "http://127.0.0.1:" + (id.startsWith("w") ? port + number : port + (number - 1) * 100);
     }
 
+    public int redisPort(String worker) {
+        return port - 1_000 + Integer.parseInt(worker.substring(1));
+    }
+
+    public Path dataDirectory(String id) {
+        return directory.resolve(id).resolve("data");
+    }
+
     private HttpRequest.Builder request(String id, String target) {
         return HttpRequest.newBuilder(URI.create(address(id) + target)).timeout(REQUEST_LIMIT);
     }
