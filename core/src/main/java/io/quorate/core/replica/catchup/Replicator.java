@@ -9,6 +9,7 @@ import io.quorate.core.replica.follow.SnapshotReceiver;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
@@ -21,7 +22,7 @@ import java.util.List;
  * once every peer has applied the commit index, an idle partition sends nothing. A peer that needs trimmed entries gets
  * a snapshot, and {@link Retention} pins the entries that follow it.
  */
-public final class Replicator {
+public final class Replicator implements LeaderComponent {
     /** The maximum number of unacknowledged entries per peer. */
     public static final int MAX_IN_FLIGHT = 4_096;
 
@@ -233,6 +234,11 @@ public final class Replicator {
         retention.unpin(progress);
     }
 
+    @Override
+    public void stepDown() {
+        term.peers().forEach(this::release);
+    }
+
     private static void close(Progress progress) {
         if (progress.snapshot != null) {
             progress.snapshot.close();
@@ -258,6 +264,7 @@ public final class Replicator {
         }
     }
 
+    @Override
     public void tick() {
         long now = context.nanos();
         boolean commitUpdateDue = commitUpdateAtNanos <= now;

@@ -2,6 +2,7 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Problem;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
@@ -12,7 +13,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Requests that arrived before the leader's barrier was committed. None of them is in a log. */
-final class BarrierQueue {
+final class BarrierQueue implements LeaderComponent {
     /** Receives the requests once the leader is established. */
     interface RequestHandler {
         void handle(Origin origin, ClientRequest request, long deadlineNanos);
@@ -45,7 +46,8 @@ final class BarrierQueue {
         admitted.forEach(each -> leader.handle(each.origin(), each.request(), each.deadlineNanos()));
     }
 
-    void tick() {
+    @Override
+    public void tick() {
         if (!waiting.isEmpty()) {
             rejectOverdue();
         }
@@ -67,7 +69,8 @@ final class BarrierQueue {
         waiting.forEach(request -> context.wakeBy(request.deadlineNanos()));
     }
 
-    void close() {
+    @Override
+    public void stepDown() {
         waiting.forEach(request -> replica.responder().notLeader(request.origin(), replica.term()));
         waiting.clear();
     }

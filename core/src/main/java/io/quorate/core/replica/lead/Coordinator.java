@@ -6,6 +6,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Pauses;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
  * A leader as the home of transactions: it knows which may still commit, logs their decisions, and sends those to the
  * participants until they have applied them. Aborts are not logged: whatever it does not know has aborted (presumed abort).
  */
-final class Coordinator {
+final class Coordinator implements LeaderComponent {
     private static final long CALL_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     /** The delay before a commit is sent again, and for which the removal of a decision waits for another change. */
@@ -47,6 +48,7 @@ final class Coordinator {
     private final LeaderTerm term;
     private final Batch batch;
     private final Lease lease;
+    private final CommitQueue commits;
     private final TransactionLog log;
     private final Map<TransactionId, TransactionPlan> active = new LinkedHashMap<>();
     private final Map<TransactionId, Decided> decisions = new LinkedHashMap<>();
@@ -56,12 +58,13 @@ final class Coordinator {
     private long dueNanos = Long.MAX_VALUE;
     private long lastNumber;
 
-    Coordinator(Replica replica, WorkerContext context, LeaderTerm term, Batch batch, Lease lease, TransactionLog log) {
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.batch = batch;
-        this.lease = lease;
+    Coordinator(LeaderContext leader, TransactionLog log) {
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
+        this.batch = leader.batch();
+        this.lease = leader.lease();
+        this.commits = leader.commits();
         this.log = log;
         this.pauses = new Pauses(context, term.number(), active.values());
     }
@@ -108,20 +111,17 @@ final class Coordinator {
                 && (decisions.containsKey(id)
                         ? context.rules.sendsOnlyCommittedDecisions()
                         : context.rules.holdsLocksUntilCommit());
-        log.whenApplied(
-                waits ? batch.lastAssignedIndex() : 0,
-                () -> {
-                    active.remove(id);
-                    Decided decided = decisions.get(id);
-                    for (int partition : participants) {
-                        if (decided == null || !decided.unacknowledged.containsKey(partition)) {
-                            release(id, partition);
-                        }
-                    }
-                    sendCommits(id);
-                    pauses.poll();
-                },
-                () -> {});
+        commits.await(waits ? batch.lastAssignedIndex() : 0, () -> {
+            active.remove(id);
+            Decided decided = decisions.get(id);
+            for (int partition : participants) {
+                if (decided == null || !decided.unacknowledged.containsKey(partition)) {
+                    release(id, partition);
+                }
+            }
+            sendCommits(id);
+            pauses.poll();
+        });
     }
 
     /** If the request is lost, the participant will ask. */
@@ -187,7 +187,8 @@ final class Coordinator {
                 detail -> replica.reply(origin, new TransactionReply.NotServed(Problem.NO_QUORUM, detail))));
     }
 
-    void tick() {
+    @Override
+    public void tick() {
         pauses.poll();
         if (dueNanos > context.nanos()) {
             context.wakeBy(dueNanos);
@@ -198,5 +199,10 @@ final class Coordinator {
         List<Runnable> due = retries;
         retries = new ArrayList<>();
         due.forEach(Runnable::run);
+    }
+
+    @Override
+    public void stepDown() {
+        pauses.stepDown();
     }
 }

@@ -34,6 +34,7 @@ public final class ExpirySweeper {
     private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
     private static final long MAX_WAIT_MILLIS = 60_000;
 
+    private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
@@ -50,18 +51,13 @@ public final class ExpirySweeper {
     private long notBeforeIndex;
 
     /** The first search is due at once, because a new leader does not know the earliest expiry. */
-    ExpirySweeper(
-            Replica replica,
-            WorkerContext context,
-            LeaderTerm term,
-            Batch batch,
-            NotificationSetting notifications,
-            Locks locks) {
-        this.locks = locks;
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.batch = batch;
+    ExpirySweeper(LeaderContext leader, NotificationSetting notifications) {
+        this.locks = leader.locks();
+        this.leader = leader;
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
+        this.batch = leader.batch();
         this.notifications = notifications;
         this.keepsSlotsUntilMillis = batch.logTimeMillis() + context.settings.idempotencyMillis();
         this.nextMillis = Long.MIN_VALUE;
@@ -144,7 +140,7 @@ public final class ExpirySweeper {
         }
         nextMillis = locked > 0 ? Math.min(nextMillis, logTimeMillis) : nextMillis;
         boolean isFull = expiries.due().size() >= MAX_FOUND && locked < MAX_FOUND;
-        RunView view = new RunView(replica, context, batch);
+        RunView view = new RunView(leader);
         slots.forEach(id -> view.read(Space.IDEMPOTENCY, id));
         Runnable finish = () -> {
             if (!term.hasEnded()) {

@@ -23,7 +23,10 @@ import io.quorate.core.replica.catchup.WriteTracer;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.poll.Feeds;
+import io.quorate.core.replica.poll.Watches;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
@@ -33,6 +36,7 @@ import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.transaction.TransactionRequest;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -43,12 +47,13 @@ import java.util.List;
  * inherited entries, so the leader serves only from then on: it is <em>established</em>. An entry is committed once W
  * members, always including the leader, have it on disk.
  *
- * <p>This class dispatches events and advances the commit index. Its collaborators are:
+ * <p>This class dispatches events and advances the commit index. Timers and the end of the term reach every {@link
+ * LeaderComponent} alike. The collaborators are:
  * <ul>
  * <li>Replication: {@link LeaderTerm} tracks the peers, {@link Replicator} sends to them, and {@link StallDetector}
  *     detects a lost quorum.
- * <li>Writes: {@link Writes} evaluates them into the {@link Batch}, {@link WriteResponder} responds, and {@link
- *     WriteTracer} adds timings on request. {@link Runs} evaluates Redis commands, and {@link Waiters} orders the blocking ones.
+ * <li>Writes: each is a {@link PipelineRequest}, which {@link Writes} or {@link Runs} evaluates into the {@link Batch}.
+ *     {@link WriteResponder} waits for further acknowledgments, and {@link Waiters} orders blocking commands.
  * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
  * <li>Transactions across partitions: the {@link Coordinator} decides those whose home this is, the {@link Participant}
@@ -79,11 +84,12 @@ public final class Leader {
     private final ExpirySweeper sweeper;
     private final BackupStream backupStream;
     private final BarrierQueue barrierQueue;
-    private final Locks locks;
+
     private final TransactionLog transactionLog;
     private final Coordinator coordinator;
     private final Participant participant;
-    private final Transaction.Home home;
+    private final LeaderContext shared;
+    private final List<LeaderComponent> components = new ArrayList<>();
     private final long barrier;
     private boolean established;
 
@@ -97,27 +103,40 @@ public final class Leader {
         this.term = new LeaderTerm(replica, context.self, directive.term(), directive.configuration());
         this.batch = new Batch(replica, context, directive.term());
         this.tracer = new WriteTracer(replica, context, term);
-        this.replicator = new Replicator(replica, context, term, tracer);
-        this.responder = new WriteResponder(context, term, replica.responder(), tracer);
-        this.lease = new Lease(replica, context, term);
-        this.locks = new Locks(replica.partition, context);
-        this.transactionLog = new TransactionLog(replica, batch);
-        this.coordinator = new Coordinator(replica, context, term, batch, lease, transactionLog);
-        this.home = new Transaction.Home(replica.partition, context, term, locks, coordinator);
-        this.reads = new Reads(replica, context, term, lease, batch, locks);
-        this.stall = new StallDetector(replica, context, lease);
-        WriteLimits limits = new WriteLimits(replica, context, term, stall, responder);
-        this.writes = new Writes(replica, context, term, batch, lease, limits, responder, locks);
-        this.participant = new Participant(replica, context, term, batch, lease, limits, locks, transactionLog);
-        NotificationSetting notifications = new NotificationSetting(replica, context, batch);
-        this.runs = new Runs(replica, context, term, batch, lease, limits, notifications, home);
-        this.scans = new Scans(replica, context, term, lease, reads, batch);
+        this.replicator = add(new Replicator(replica, context, term, tracer));
+        this.responder = add(new WriteResponder(context, term, replica.responder(), tracer));
+        this.lease = add(new Lease(replica, context, term));
+        this.shared = new LeaderContext(
+                replica,
+                context,
+                term,
+                batch,
+                lease,
+                add(new Locks(replica.partition, context)),
+                add(new PendingLoads(replica)),
+                add(new CommitQueue(replica)));
+        this.stall = add(new StallDetector(replica, context, lease));
+        WriteLimits limits = new WriteLimits(shared, stall, responder);
+        NotificationSetting notifications = new NotificationSetting(shared);
+        this.transactionLog = new TransactionLog(batch);
+        this.coordinator = add(new Coordinator(shared, transactionLog));
+        this.participant = add(new Participant(shared, limits, transactionLog));
+        this.writes = new Writes(shared, limits, responder);
+        this.runs = new Runs(shared, limits, notifications, coordinator);
+        this.reads = add(new Reads(shared));
+        this.scans = new Scans(shared, reads);
         this.watches = new Watches(replica, context, lease, barrier);
         this.feeds = new Feeds(replica, context, lease);
         this.backupStream = new BackupStream(replica, context, lease);
-        this.sweeper = new ExpirySweeper(replica, context, term, batch, notifications, locks);
-        this.barrierQueue = new BarrierQueue(replica, context);
+        this.sweeper = new ExpirySweeper(shared, notifications);
+        this.barrierQueue = add(new BarrierQueue(replica, context));
+        components.addAll(List.of(runs.waiters(), watches.polls(), feeds.polls()));
         updateLearners(directive.learners());
+    }
+
+    private <T extends LeaderComponent> T add(T component) {
+        components.add(component);
+        return component;
     }
 
     public void start() {
@@ -166,7 +185,11 @@ public final class Leader {
                         write,
                         deadlineNanos,
                         new Transaction(
-                                home, TransactionPlan.of(write, partitions), deadlineNanos, AtomicLimit.MAX_BYTES));
+                                shared,
+                                coordinator,
+                                TransactionPlan.of(write, partitions),
+                                deadlineNanos,
+                                AtomicLimit.MAX_BYTES));
             case ClientRequest.Step step -> handleStep(origin, step, deadlineNanos);
             case ClientRequest.Read(ReadRequest read) -> reads.read(origin, read.key(), deadlineNanos);
             case ClientRequest.Run(RunRequest run) -> runs.run(origin, run, deadlineNanos);
@@ -215,7 +238,7 @@ public final class Leader {
 
     /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
-        locks.serve();
+        shared.locks().serve();
         runs.waiters().serve();
         coordinator.flush();
         batch.close();
@@ -240,12 +263,10 @@ public final class Leader {
         backupStream.fixPosition(established);
         replica.committed(committed);
         establishIfReady();
-        feeds.poll();
-        writes.respondToCommitted();
-        runs.respondToCommitted();
+        feeds.polls().advanced();
+        shared.commits().advanced();
         reads.advanced();
-        transactionLog.advanced();
-        watches.advanced();
+        watches.polls().advanced();
         replicator.commitAdvanced();
     }
 
@@ -322,23 +343,12 @@ public final class Leader {
     /** Runs the timers. */
     public void tick() {
         batch.logOffset();
-        replicator.tick();
-        responder.tick();
-        reads.tick();
-        lease.tick();
-        watches.tick();
-        runs.waiters().tick();
-        feeds.poll();
-        barrierQueue.tick();
+        components.forEach(LeaderComponent::tick);
         if (isServing) {
             sweeper.tick();
-            locks.tick();
-            participant.tick();
-            coordinator.tick();
         } else if (established) {
             establishIfReady();
         }
-        stall.tick();
     }
 
     public boolean awaitsQuorum() {
@@ -352,19 +362,7 @@ public final class Leader {
 
     public void stepDown() {
         term.end();
-        responder.stepDown();
-        participant.applyCommits();
-        locks.stepDown();
-        coordinator.pauses().stepDown();
-        transactionLog.stepDown();
-        writes.stepDown();
-        runs.stepDown();
-        lease.stepDown();
-        reads.stepDown();
-        watches.stepDown();
-        feeds.stepDown();
-        barrierQueue.close();
-        term.peers().forEach(replicator::release);
+        components.forEach(LeaderComponent::stepDown);
     }
 
     public List<PartitionReport.PeerProgress> peers() {

@@ -7,7 +7,6 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.KeyspaceEvents;
-import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.wire.RunCodecV1;
 import java.util.List;
@@ -21,15 +20,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class NotificationSetting {
 
-    private final Replica replica;
+    private final LeaderContext leader;
+
     private final WorkerContext context;
     private final Batch batch;
     private @Nullable KeyspaceEvents current;
 
-    NotificationSetting(Replica replica, WorkerContext context, Batch batch) {
-        this.replica = replica;
-        this.context = context;
-        this.batch = batch;
+    NotificationSetting(LeaderContext leader) {
+        this.leader = leader;
+
+        this.context = leader.worker();
+        this.batch = leader.batch();
     }
 
     /** Returns the setting. If it must be loaded first, the view has a miss and the result is invalid. */
@@ -55,7 +56,7 @@ final class NotificationSetting {
         if (context.level() < FeatureLevel.V0_3) {
             return Optional.of(KeyspaceEvents.NONE);
         }
-        RunView view = new RunView(replica, context, batch);
+        RunView view = new RunView(leader);
         KeyspaceEvents events = read(view);
         if (!view.hasMisses()) {
             return Optional.of(events);

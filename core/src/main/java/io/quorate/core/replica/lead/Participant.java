@@ -16,6 +16,7 @@ import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.state.DiskSpace;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
@@ -36,14 +37,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * A leader's part in the transactions that other partitions decide: it locks keys, returns their records, and applies the
  * changes that the home sends. An intent never times out, because the transaction may have committed. The leader asks the
  * home about those that have grown old.
  */
-final class Participant {
+final class Participant implements LeaderComponent {
     /** The age at which the home is asked about an intent, and the pause between such questions. */
     private static final long ASK_NANOS = 200 * Now.NANOS_PER_MILLI;
 
@@ -70,10 +71,57 @@ final class Participant {
         }
     }
 
-    private record Call(Origin origin, long deadlineNanos, RunView view) {}
+    /** A request of a coordinator. It can be repeated at the next leader, whatever it has logged. */
+    private abstract class Call extends PipelineRequest {
+        TransactionReply reply = TransactionReply.REFUSED;
 
-    private record DelayedCommit(Origin origin, TransactionRequest.Commit request) {}
+        Call(Origin origin, long deadlineNanos) {
+            super(leader, origin, deadlineNanos, null);
+        }
 
+        @Override
+        void respond() {
+            replica.reply(origin, reply);
+        }
+
+        @Override
+        void reject(Problem problem, String detail) {
+            replica.reply(origin, new TransactionReply.NotServed(problem, detail));
+        }
+    }
+
+    private final class PrepareCall extends Call {
+        private final TransactionRequest.Prepare request;
+        private boolean isQueued;
+
+        PrepareCall(Origin origin, TransactionRequest.Prepare request, long deadlineNanos) {
+            super(origin, deadlineNanos);
+            this.request = request;
+        }
+
+        @Override
+        Next evaluate() {
+            boolean wasReleased = isQueued && !queued.remove(request.id());
+            Next next = wasReleased
+                    ? Next.RESPOND
+                    : read(this, request.keys(), request.maxBytes(), records -> prepare(this, request, records));
+            isQueued = next instanceof Next.AwaitLocks;
+            if (isQueued) {
+                queued.add(request.id());
+            }
+            return next;
+        }
+
+        @Override
+        void reject(Problem problem, String detail) {
+            if (isQueued) {
+                queued.remove(request.id());
+            }
+            super.reject(problem, detail);
+        }
+    }
+
+    private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
@@ -90,25 +138,18 @@ final class Participant {
     /** The transactions that wait for locks. A repeated request must not queue again. */
     private final Set<TransactionId> queued = new LinkedHashSet<>();
 
-    private final Deque<DelayedCommit> delayed = new ArrayDeque<>();
+    private final Deque<Call> delayed = new ArrayDeque<>();
     private long delayedUntilNanos = Long.MAX_VALUE;
 
-    Participant(
-            Replica replica,
-            WorkerContext context,
-            LeaderTerm term,
-            Batch batch,
-            Lease lease,
-            WriteLimits limits,
-            Locks locks,
-            TransactionLog log) {
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.batch = batch;
-        this.lease = lease;
+    Participant(LeaderContext leader, WriteLimits limits, TransactionLog log) {
+        this.leader = leader;
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
+        this.batch = leader.batch();
+        this.lease = leader.lease();
         this.limits = limits;
-        this.locks = locks;
+        this.locks = leader.locks();
 
         this.log = log;
     }
@@ -127,36 +168,38 @@ final class Participant {
         context.wakeBy(prepared.askAtNanos);
     }
 
-    private Call call(Origin origin, long deadlineNanos) {
-        return new Call(origin, deadlineNanos, new RunView(replica, context, batch));
+    private Call call(Origin origin, long deadlineNanos, Function<Call, Next> evaluator) {
+        return new Call(origin, deadlineNanos) {
+            @Override
+            Next evaluate() {
+                return evaluator.apply(this);
+            }
+        };
     }
 
     void prepare(Origin origin, TransactionRequest.Prepare request, long deadlineNanos) {
         if (!queued.contains(request.id())) {
-            prepare(call(origin, deadlineNanos), request);
+            new PrepareCall(origin, request, deadlineNanos).run();
         }
     }
 
-    private void prepare(Call call, TransactionRequest.Prepare request) {
-        List<Optional<Record>> records = read(call, request.keys(), request.maxBytes(), () -> prepare(call, request));
-        if (records == null) {
-            return;
-        }
+    private Next prepare(Call call, TransactionRequest.Prepare request, List<Optional<Record>> records) {
         Prepared prepared = intents.get(request.id());
         if (prepared == null) {
             Intent intent = intent(request, records);
             Claim claim = Claim.of(intent);
-            if (!admit(call, request, claim)) {
-                return;
+            Optional<Next> obstacle = obstacle(call, request, claim);
+            if (obstacle.isPresent()) {
+                return obstacle.get();
             }
             // The entry must hold no other version of a key, because its position becomes the revision of the new one.
             batch.makeRoomFor(intent.exclusive(), Optional.empty());
             prepared = new Prepared(log.add(intent), claim, batch.revision(), batch.logTimeMillis(), context.nanos());
             hold(request.id(), prepared, ASK_NANOS);
         }
-        var vote = new TransactionReply.Records(
+        call.reply = new TransactionReply.Records(
                 prepared.revision, prepared.logTimeMillis, replica.clock().offset(), Revision.NONE, records);
-        replyWhenApplied(call.origin(), context.rules.votesAfterCommit() ? prepared.revision.index() : 0, vote);
+        return new Next.Commit(context.rules.votesAfterCommit() ? prepared.revision.index() : 0);
     }
 
     /** A key that will expire is locked exclusively even for a read, so that nobody sees it expire before the commit. */
@@ -176,116 +219,75 @@ final class Participant {
         return intent;
     }
 
-    /** Returns whether the intent can be logged now. If not, the request has been answered or queued. */
-    private boolean admit(Call call, TransactionRequest.Prepare request, Claim claim) {
+    /** Returns how the request continues if the intent cannot be logged now. */
+    private Optional<Next> obstacle(Call call, TransactionRequest.Prepare request, Claim claim) {
         boolean addsData = request.keys().stream().anyMatch(use -> use.access() == KeyUse.Access.WRITE);
         Optional<Outcome.NotApplied> rejection = addsData && context.diskSpace() != DiskSpace.SUFFICIENT
                 ? Optional.of(limits.diskFull())
-                : limits.backpressure(call.deadlineNanos(), addsData);
+                : limits.backpressure(call.deadlineNanos, addsData);
         if (rejection.isPresent()) {
-            reject(call, rejection.get().problem(), rejection.get().detail());
-        } else if (intents.size() >= TransactionLog.MAX_OPEN) {
-            reject(call, Problem.OVERLOADED, "too many transactions are open in partition " + replica.partition);
-        } else if (!locks.blocks(claim) || !context.rules.intentsWaitForLocks()) {
-            return true;
-        } else if (request.waits()) {
-            queued.add(request.id());
-            call.view().discardLoaded();
-            locks.await(
-                    claim,
-                    call.deadlineNanos(),
-                    () -> {
-                        if (queued.remove(request.id())) {
-                            prepare(call, request);
-                        } else {
-                            reply(call.origin(), TransactionReply.REFUSED);
-                        }
-                    },
-                    detail -> {
-                        queued.remove(request.id());
-                        reject(call, Problem.OVERLOADED, detail);
-                    });
-        } else {
-            reply(call.origin(), TransactionReply.REFUSED);
+            return rejection.map(Next.Reject::new);
         }
-        return false;
+        if (intents.size() >= TransactionLog.MAX_OPEN) {
+            return Optional.of(new Next.Reject(
+                    Problem.OVERLOADED, "too many transactions are open in partition " + replica.partition));
+        }
+        return locks.blocks(claim) && context.rules.intentsWaitForLocks()
+                ? Optional.of(request.waits() ? new Next.AwaitLocks(claim) : Next.RESPOND)
+                : Optional.empty();
     }
 
-    /** Returns the records as of the end of the log; or null, if the request has been answered or is loading them. */
-    private @Nullable List<Optional<Record>> read(Call call, List<KeyUse> keys, long maxBytes, Runnable again) {
-        if (term.hasEnded()) {
-            notLeader(call.origin());
-            return null;
-        }
+    /** Continues with the records as of the end of the log, unless they are too large or must be loaded first. */
+    private Next read(Call call, List<KeyUse> keys, long maxBytes, Function<List<Optional<Record>>, Next> then) {
         List<Optional<Record>> records = new ArrayList<>(keys.size());
-        call.view()
-                .omitStrings(() -> new LinkedHashSet<>(keys.stream()
-                        .filter(use -> use.need() != KeyUse.Need.VALUE)
-                        .map(KeyUse::key)
-                        .toList()));
+        call.view.omitStrings(() -> new LinkedHashSet<>(keys.stream()
+                .filter(use -> use.need() != KeyUse.Need.VALUE)
+                .map(KeyUse::key)
+                .toList()));
         long bytes = 0;
         for (int index = 0; index < keys.size() && bytes <= maxBytes; index++) {
             KeyUse use = keys.get(index);
             Optional<Record> record = use.need() == KeyUse.Need.NOTHING && !batch.mayHavePages()
                     ? Optional.empty()
-                    : call.view().read(Space.KEYS, use.key());
+                    : call.view.read(Space.KEYS, use.key());
             records.add(use.need() == KeyUse.Need.VALUE ? record : record.map(RunView::withoutString));
             bytes += records.getLast()
                     .map(found -> found.value().bytes().length())
                     .orElse(0);
         }
         if (bytes > maxBytes) {
-            reply(call.origin(), TransactionReply.REFUSED);
-        } else if (call.view().hasMisses()) {
-            call.view().load(again, () -> notLeader(call.origin()));
-        } else {
-            return records;
+            return Next.RESPOND;
         }
-        return null;
+        return call.view.hasMisses() ? Next.LOAD : then.apply(records);
     }
 
     /** A linearizable read of several keys. */
     void read(Origin origin, TransactionRequest.Read request, long deadlineNanos) {
         lease.renew();
-        read(call(origin, deadlineNanos), request);
+        call(origin, deadlineNanos, call -> read(call, request)).run();
     }
 
-    private void read(Call call, TransactionRequest.Read request) {
-        if (!term.hasEnded() && !locks.isEmpty() && context.rules.readsWaitForIntents()) {
+    private Next read(Call call, TransactionRequest.Read request) {
+        if (!locks.isEmpty() && context.rules.readsWaitForIntents()) {
             Map<Bytes, Claim.Mode> keys = new LinkedHashMap<>();
             request.keys().forEach(use -> keys.put(use.key(), Claim.Mode.SHARED));
             if (locks.blocks(Claim.toPass(keys))) {
-                call.view().discardLoaded();
-                locks.await(
-                        Claim.toPass(keys),
-                        call.deadlineNanos(),
-                        () -> read(call, request),
-                        detail -> reject(call, Problem.OVERLOADED, detail));
-                return;
+                return new Next.AwaitLocks(Claim.toPass(keys));
             }
         }
-        List<Optional<Record>> records = read(call, request.keys(), request.maxBytes(), () -> read(call, request));
-        if (records == null) {
-            return;
-        }
+        return read(call, request.keys(), request.maxBytes(), records -> confirm(call, records));
+    }
+
+    private Next confirm(Call call, List<Optional<Record>> records) {
         batch.revealRevisions();
-        records.forEach(record -> record.ifPresent(found -> call.view().hasExpired(found.expiresMillis())));
-        var reply = new TransactionReply.Records(
+        records.forEach(record -> record.ifPresent(found -> call.view.hasExpired(found.expiresMillis())));
+        call.reply = new TransactionReply.Records(
                 horizon(),
                 batch.logTimeMillis(),
                 replica.clock().offset(),
                 context.rules.tracksRemovals() ? batch.lastRemoval() : Revision.NONE,
                 records);
-        long readNanos = context.nanos();
-        log.whenApplied(
-                call.view().requiredIndex(),
-                () -> lease.confirm(new Lease.PendingResponse(
-                        call.origin(),
-                        readNanos,
-                        call.deadlineNanos(),
-                        () -> reply(call.origin(), reply),
-                        detail -> reject(call, Problem.NO_QUORUM, detail))),
-                () -> notLeader(call.origin()));
+        return new Next.Confirm(call.view.requiredIndex());
     }
 
     /** The versions of an open intent will have its revision, although they take effect later. */
@@ -298,38 +300,44 @@ final class Participant {
     }
 
     void readPages(Origin origin, TransactionRequest.ReadPages request, long deadlineNanos) {
-        readPages(call(origin, deadlineNanos), request);
+        if (term.number() < request.intent().term()) {
+            notLeader(origin);
+        } else {
+            call(origin, deadlineNanos, call -> readPages(call, request)).run();
+        }
     }
 
     /** The pages cannot change while the intent locks the keys that own them. */
-    private void readPages(Call call, TransactionRequest.ReadPages request) {
+    private Next readPages(Call call, TransactionRequest.ReadPages request) {
         Prepared prepared = intents.get(request.id());
-        if (term.hasEnded() || term.number() < request.intent().term()) {
-            notLeader(call.origin());
-            return;
-        }
+
         if (prepared == null || !prepared.revision.equals(request.intent())) {
-            reply(call.origin(), TransactionReply.REFUSED);
-            return;
+            return Next.RESPOND;
         }
         List<Optional<Record>> pages = new ArrayList<>();
         for (long bytes = 0; pages.size() < request.pages().size() && bytes < PAGE_REPLY_BYTES; ) {
-            pages.add(call.view().read(Space.PAGES, request.pages().get(pages.size())));
+            pages.add(call.view.read(Space.PAGES, request.pages().get(pages.size())));
             bytes += pages.getLast().map(Record::bytes).orElse(0L);
         }
-        if (call.view().hasMisses()) {
-            call.view().load(() -> readPages(call, request), () -> notLeader(call.origin()));
-        } else {
-            reply(
-                    call.origin(),
-                    new TransactionReply.Records(
-                            prepared.revision, prepared.logTimeMillis, ClockOffset.NONE, Revision.NONE, pages));
+        if (call.view.hasMisses()) {
+            return Next.LOAD;
         }
+        call.reply = new TransactionReply.Records(
+                prepared.revision, prepared.logTimeMillis, ClockOffset.NONE, Revision.NONE, pages);
+        return Next.RESPOND;
     }
 
     /** While other intents are open, a commit waits briefly to share an entry with the next request. Its client has its reply. */
     void commit(Origin origin, TransactionRequest.Commit request) {
-        delayed.add(new DelayedCommit(origin, request));
+        if (term.number() < request.changes().term()) {
+            if (context.rules.acknowledgesLaterIntents()) {
+                replica.reply(origin, TransactionReply.DONE);
+            } else {
+                notLeader(origin);
+            }
+            return;
+        }
+        delayed.add(call(origin, Long.MAX_VALUE, call -> applyCommit(call, request)));
         if (delayed.size() >= intents.size() || locks.waiting() > 0) {
             applyCommits();
         } else if (delayed.size() == 1) {
@@ -338,36 +346,24 @@ final class Participant {
         }
     }
 
-    /** Ends the delay. Call it before any other request, which must not wait for the locks, and when the term has ended. */
+    /** Ends the delay. Call it before any other request, which must not wait for the locks. */
     void applyCommits() {
         while (!delayed.isEmpty()) {
-            DelayedCommit next = delayed.removeFirst();
-            if (term.hasEnded()) {
-                notLeader(next.origin());
-            } else {
-                applyCommit(next.origin(), next.request());
-            }
+            delayed.removeFirst().run();
         }
         delayedUntilNanos = Long.MAX_VALUE;
     }
 
     /** Backpressure does not apply, because the transaction has committed. */
-    private void applyCommit(Origin origin, TransactionRequest.Commit request) {
+    private Next applyCommit(Call call, TransactionRequest.Commit request) {
         Revision revision = Positions.revision(request.changes().position());
         Prepared prepared = intents.get(request.id());
         if (prepared != null && context.rules.commitsIntent(prepared.revision, revision)) {
             apply(request.changes());
             remove(request.id(), batch.index());
-        } else if (term.number() < revision.term()) {
-            if (context.rules.acknowledgesLaterIntents()) {
-                reply(origin, TransactionReply.DONE);
-            } else {
-                notLeader(origin);
-            }
-            return;
         }
-        replyWhenApplied(
-                origin, context.rules.acknowledgesAfterCommit() ? batch.lastAssignedIndex() : 0, TransactionReply.DONE);
+        call.reply = TransactionReply.DONE;
+        return new Next.Commit(context.rules.acknowledgesAfterCommit() ? batch.lastAssignedIndex() : 0);
     }
 
     private void apply(Entry changes) {
@@ -387,7 +383,7 @@ final class Participant {
     void release(Origin origin, TransactionId id) {
         queued.remove(id);
         remove(id, 0);
-        reply(origin, TransactionReply.DONE);
+        replica.reply(origin, TransactionReply.DONE);
     }
 
     private void remove(TransactionId id, long changedIndex) {
@@ -398,7 +394,8 @@ final class Participant {
         }
     }
 
-    void tick() {
+    @Override
+    public void tick() {
         if (delayedUntilNanos <= context.nanos()) {
             applyCommits();
         }
@@ -423,24 +420,17 @@ final class Participant {
         });
     }
 
+    @Override
+    public void stepDown() {
+        applyCommits();
+    }
+
     TransactionCounts.Totals totals() {
         long oldestNanos = intents.isEmpty()
                 ? 0
                 : context.nanos() - intents.values().iterator().next().sinceNanos;
         return new TransactionCounts.Totals(
                 intents.size(), locks.lockedKeys(), locks.waiting(), oldestNanos / Now.NANOS_PER_MILLI, 0, 0, 0);
-    }
-
-    private void replyWhenApplied(Origin origin, long index, TransactionReply reply) {
-        log.whenApplied(index, () -> reply(origin, reply), () -> notLeader(origin));
-    }
-
-    private void reject(Call call, Problem problem, String detail) {
-        reply(call.origin(), new TransactionReply.NotServed(problem, detail));
-    }
-
-    private void reply(Origin origin, TransactionReply reply) {
-        replica.reply(origin, reply);
     }
 
     private void notLeader(Origin origin) {

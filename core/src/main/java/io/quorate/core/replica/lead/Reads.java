@@ -12,6 +12,7 @@ import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
  * <p>The value is read first, and the lease is checked afterwards. A record that has expired by the leader's clock but not
  * by log time is read again once log time has caught up, so that no later leader finds it.
  */
-final class Reads {
+final class Reads implements LeaderComponent {
     /**
      * A lookup that waits for an entry, which advances log time or has a transaction's changes.
      *
@@ -48,13 +49,13 @@ final class Reads {
     private final Locks locks;
     private final Deque<AtLogTime> awaitingLogTime = new ArrayDeque<>();
 
-    Reads(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Batch batch, Locks locks) {
-        this.locks = locks;
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.lease = lease;
-        this.batch = batch;
+    Reads(LeaderContext leader) {
+        this.locks = leader.locks();
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
+        this.lease = leader.lease();
+        this.batch = leader.batch();
     }
 
     void read(Origin origin, Bytes key, long deadlineNanos) {
@@ -192,7 +193,8 @@ final class Reads {
     }
 
     /** Rejects the requests that timed out waiting for log time. */
-    void tick() {
+    @Override
+    public void tick() {
         if (!awaitingLogTime.isEmpty()) {
             rejectOverdue();
         }
@@ -209,7 +211,8 @@ final class Reads {
         awaitingLogTime.forEach(wait -> context.wakeBy(wait.deadlineNanos()));
     }
 
-    void stepDown() {
+    @Override
+    public void stepDown() {
         awaitingLogTime.forEach(wait -> replica.responder().notLeader(wait.origin(), replica.term()));
         awaitingLogTime.clear();
     }

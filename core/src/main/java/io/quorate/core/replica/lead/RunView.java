@@ -13,6 +13,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.evaluation.RemoteKeys;
+import io.quorate.core.replica.lead.PendingLoads.StoreKey;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.Lookup;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition as one Redis request reads it: the uncommitted tail, then the memtables, then the store.
+ * A partition as one request reads it: the uncommitted tail, then the memtables, then the store.
  *
  * <p>A record that the store cannot supply at once is a <em>miss</em>, and reads as absent. The unit runs on, only to find
  * its other misses. Its result is discarded, the misses are loaded together, and it runs again. Loaded records stay valid
@@ -42,7 +43,8 @@ final class RunView implements PartitionView {
     /** Shorter strings take at most half of a unit's budget. */
     private static final long MIN_OMITTED_BYTES = Budget.MAX_READ_BYTES / Budget.MAX_KEYS / 2;
 
-    private record StoreKey(Space space, Bytes key) {}
+    /** The concurrent loads of one request. */
+    private static final int MAX_LOADS = 64;
 
     /** @param isWhole false if the string was omitted, so that a later unit may have to read it again */
     private record Loaded(Optional<Record> record, boolean isWhole) {}
@@ -50,6 +52,7 @@ final class RunView implements PartitionView {
     private final Replica replica;
     private final WorkerContext context;
     private final Batch batch;
+    private final PendingLoads loads;
     private final Map<StoreKey, Loaded> stored = new LinkedHashMap<>();
     private final Set<StoreKey> misses = new LinkedHashSet<>();
     private final Map<ScanRequest, ScannedKeys> pages = new LinkedHashMap<>();
@@ -66,10 +69,11 @@ final class RunView implements PartitionView {
     private long loadedBytes;
     private boolean hasFailed;
 
-    RunView(Replica replica, WorkerContext context, Batch batch) {
-        this.replica = replica;
-        this.context = context;
-        this.batch = batch;
+    RunView(LeaderContext leader) {
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.batch = leader.batch();
+        this.loads = leader.loads();
     }
 
     /** Adds the keys that a transaction has got from other partitions. */
@@ -213,7 +217,9 @@ final class RunView implements PartitionView {
         if (known != null && (known.isWhole() || isBlind(at.key()))) {
             return known.record().map(record -> needed(at.space(), at.key(), record));
         }
-        Optional<RedisEnvironment.Stored> now = context.redis.readNow(replica.partition, at.space(), at.key());
+        Optional<RedisEnvironment.Stored> now = loads.isInFlight(at.space(), at.key())
+                ? Optional.empty()
+                : context.redis.readNow(replica.partition, at.space(), at.key());
         if (now.isEmpty()) {
             misses.add(at);
         }
@@ -259,7 +265,7 @@ final class RunView implements PartitionView {
     }
 
     /**
-     * Loads the misses, at most {@link Runs#MAX_LOADS} at a time and until they fill the budget of a unit.
+     * Loads the misses, at most {@link #MAX_LOADS} at a time and until they fill the budget of a unit.
      *
      * @param onFailed called instead if a record is unreadable or the replica is dropped
      */
@@ -290,20 +296,17 @@ final class RunView implements PartitionView {
                             failed);
         }
         Iterator<StoreKey> each = misses.iterator();
-        while (each.hasNext() && loading < Runs.MAX_LOADS) {
+        while (each.hasNext() && loading < MAX_LOADS) {
             StoreKey at = each.next();
             each.remove();
             loading++;
-            replica.storeReads()
-                    .load(
-                            at.space(),
-                            at.key(),
-                            record -> {
-                                loadedBytes +=
-                                        keep(at, record).map(Record::bytes).orElse(0L);
-                                loadEnded(onLoaded, onFailed);
-                            },
-                            failed);
+            loads.load(
+                    at,
+                    record -> {
+                        loadedBytes += keep(at, record).map(Record::bytes).orElse(0L);
+                        loadEnded(onLoaded, onFailed);
+                    },
+                    failed);
         }
     }
 

@@ -19,7 +19,6 @@ import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.replica.catchup.LeaderTerm;
-import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
@@ -27,18 +26,17 @@ import io.quorate.core.replica.state.RunScheduler;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.wire.RunCodecV1;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs Redis requests at the leader. As for {@link Writes}, commands are evaluated on top of the uncommitted tail, and the
+ * The {@linkplain PipelineRequest evaluator} of Redis requests. As for {@link Writes}, commands are evaluated on top of the uncommitted tail, and the
  * log holds their effects.
  *
  * <p>The {@link Interpreter} runs each unit on a {@link RunView}, and the {@link RunLog} appends its changes. Only the first
@@ -49,9 +47,6 @@ import org.jspecify.annotations.Nullable;
  * has seen, and for the lease.
  */
 final class Runs {
-
-    /** The concurrent loads of one request. */
-    static final int MAX_LOADS = 64;
 
     /** A request ends once its replies are this large. Those of a writing request may have to be logged. */
     private static final long MAX_READ_REPLY_BYTES = 1 << 20;
@@ -67,26 +62,22 @@ final class Runs {
     private static final Reply PAGE_LOST = Errors.failure(
             "ERR a page of a collection is missing; nothing was changed. Delete the key, or restore it from a backup");
 
-    private static final class PendingRun {
-        final Origin origin;
+    private final class PendingRun extends PipelineRequest {
         final RunRequest request;
-        final long deadlineNanos;
         final Interpreter.Scope scope;
-        final RunView view;
         final RunScheduler scheduler;
         int rounds;
 
-        /** Set if the only unit has keys in several partitions. */
-        @Nullable Transaction transaction;
-
-        /** What the next unit has to wait for. */
-        @Nullable Runnable wait;
+        /** The result, once the request has been evaluated. */
+        @Nullable
+        RunLog result;
 
         /** Set if the request is an attempt of a blocking command. */
         Waiters.@Nullable Waiter waiter;
 
         /** The blocking command for later attempts. */
-        @Nullable Arguments resolved;
+        @Nullable
+        Arguments resolved;
 
         /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
         int exceededRounds;
@@ -96,51 +87,94 @@ final class Runs {
                 RunRequest request,
                 long deadlineNanos,
                 Interpreter.Scope scope,
-                RunView view,
+                @Nullable Transaction transaction,
                 RunScheduler scheduler) {
-            this.origin = origin;
+            super(leader, origin, deadlineNanos, transaction);
             this.request = request;
-            this.deadlineNanos = deadlineNanos;
             this.scope = scope;
-            this.view = view;
             this.scheduler = scheduler;
+        }
+
+        @Override
+        Next evaluate() {
+            Optional<Outcome.NotApplied> rejection = request.writes() || context.nanos() >= deadlineNanos
+                    ? limits.backpressure(deadlineNanos, true)
+                    : Optional.empty();
+            if (rejection.isPresent()) {
+                return new Next.Reject(rejection.get());
+            }
+            if (exclusive != null && exclusive != this && request.writes()) {
+                return new Next.AwaitTurn(held::add);
+            }
+            return exclusive != this && scheduler.isBusy() ? new Next.AwaitTurn(scheduler::await) : evaluateAll(this);
+        }
+
+        /** Resumes the writes that this request has held back. */
+        @Override
+        void yielded() {
+            if (exclusive == this) {
+                exclusive = null;
+                List<Runnable> resumed = List.copyOf(held);
+                held.clear();
+                resumed.forEach(Runnable::run);
+            }
+        }
+
+        @Override
+        void respond() {
+            RunLog log = Objects.requireNonNull(result);
+            int acks = log.lastIndex() == 0
+                    ? 0
+                    : Math.max(term.configuration().writeQuorum(), term.acknowledgements(log.lastIndex()));
+            send(
+                    origin,
+                    waiter != null
+                                    && resolved != null
+                                    && BlockingCommand.isNullReply(log.replies().getFirst())
+                            ? new RunOutcome.Blocked(waiter.ticket, resolved, request.isRetry())
+                            : new RunOutcome.Done(log.replies(), acks, log.publishedIndex(), request.isRetry()));
+        }
+
+        @Override
+        void reject(Problem problem, String detail) {
+            send(origin, new RunOutcome.NotServed(problem, detail));
+        }
+
+        /** The gateway gets the outcome of a logged request from the next leader. */
+        @Override
+        public void deposed() {
+            if (Objects.requireNonNull(result).lastIndex() > 0) {
+                send(origin, new RunOutcome.Unknown());
+            } else {
+                super.deposed();
+            }
         }
     }
 
-    private record Evaluated(PendingRun run, RunLog log, long index, long evaluatedNanos) {}
-
+    private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
     private final Batch batch;
-    private final Lease lease;
     private final WriteLimits limits;
     private final NotificationSetting notifications;
-    private final Transaction.Home home;
+    private final Coordinator coordinator;
     private final Waiters waiters;
-    private final Deque<Evaluated> uncommitted = new ArrayDeque<>();
-    private final List<PendingRun> held = new ArrayList<>();
+    private final List<Runnable> held = new ArrayList<>();
     private @Nullable PendingRun exclusive;
     private @Nullable Partitioning partitioning;
 
-    Runs(
-            Replica replica,
-            WorkerContext context,
-            LeaderTerm term,
-            Batch batch,
-            Lease lease,
-            WriteLimits limits,
-            NotificationSetting notifications,
-            Transaction.Home home) {
-        this.home = home;
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.batch = batch;
-        this.lease = lease;
+    Runs(LeaderContext leader, WriteLimits limits, NotificationSetting notifications, Coordinator coordinator) {
+        this.coordinator = coordinator;
+        this.leader = leader;
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
+        this.batch = leader.batch();
+
         this.limits = limits;
         this.notifications = notifications;
-        this.waiters = new Waiters(replica, context, batch, this::hasReply);
+        this.waiters = new Waiters(leader, this::hasReply);
         batch.onChange(waiters::changed);
     }
 
@@ -151,7 +185,7 @@ final class Runs {
     void run(Origin origin, RunRequest request, long deadlineNanos) {
         Optional<BlockingCommand> blocking = request.waiting().flatMap(_ -> BlockingCommand.of(request.command()));
         if (blocking.isEmpty()) {
-            admit(origin, request, deadlineNanos).ifPresent(this::start);
+            admit(origin, request, deadlineNanos).ifPresent(PendingRun::run);
             return;
         }
         RunRequest.Wait wait = request.waiting().orElseThrow();
@@ -160,46 +194,48 @@ final class Runs {
                 admit(origin, request, deadlineNanos).ifPresent(run -> {
                     Waiters.Waiter waiter = waiters.add(origin, request, blocking.get());
                     run.waiter = waiter;
-                    waiters.hold(waiter, origin, () -> start(run));
+                    waiters.hold(waiter, origin, run::run);
                 });
             case RENEW -> waiters.renew(origin, request, blocking.get());
             case LEAVE -> waiters.leave(origin, request);
         }
         if (wait.step() != RunRequest.Wait.Step.ATTEMPT) {
-            respond(origin, new RunOutcome.Blocked(wait.ticket(), request.command(), false));
+            send(origin, new RunOutcome.Blocked(wait.ticket(), request.command(), false));
         }
     }
 
     private Optional<PendingRun> admit(Origin origin, RunRequest request, long deadlineNanos) {
         RunScheduler scheduler = mayBeLong(request) ? context.longRuns : context.shortRuns;
-        int waiting = lease.waiting() + uncommitted.size() + held.size() + scheduler.waiting();
+        int waiting = leader.lease().waiting() + leader.commits().size() + held.size() + scheduler.waiting();
         int reading =
                 replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
-            reject(origin, Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition);
+            send(
+                    origin,
+                    new RunOutcome.NotServed(
+                            Problem.OVERLOADED, "too many requests are queued in partition " + replica.partition));
             return Optional.empty();
         }
         Map<Bytes, ScriptEngine.Program> programs = request.scripts().isEmpty() ? Map.of() : new TreeMap<>();
         for (RunRequest.Script script : request.scripts()) {
             Optional<ScriptEngine.Program> program = context.redis.program(script);
             if (program.isEmpty() && script.source().isEmpty()) {
-                respond(origin, new RunOutcome.ScriptMissing());
+                send(origin, new RunOutcome.ScriptMissing());
                 return Optional.empty();
             }
             program.ifPresent(compiled -> programs.put(script.sha1(), compiled));
         }
         if (!request.writes()) {
-            lease.renew();
+            leader.lease().renew();
         }
         TransactionPlan plan = request.spansPartitions()
                 ? TransactionPlan.of(request.units().getFirst(), request.partitions(), notifications.mayBeEnabled())
                 : null;
         Interpreter.Scope scope =
                 scope(origin, programs, plan == null ? key -> isInPartition(request, key) : plan::hasPartitionOf);
-        PendingRun run =
-                new PendingRun(origin, request, deadlineNanos, scope, new RunView(replica, context, batch), scheduler);
-        run.transaction = plan == null ? null : new Transaction(home, plan, deadlineNanos, Budget.MAX_READ_BYTES);
-        return Optional.of(run);
+        Transaction transaction =
+                plan == null ? null : new Transaction(leader, coordinator, plan, deadlineNanos, Budget.MAX_READ_BYTES);
+        return Optional.of(new PendingRun(origin, request, deadlineNanos, scope, transaction, scheduler));
     }
 
     private Interpreter.Scope scope(
@@ -231,26 +267,6 @@ final class Runs {
         return partitioning.of(key) == replica.partition;
     }
 
-    private void start(PendingRun run) {
-        Optional<Outcome.NotApplied> rejection = run.request.writes() || context.nanos() >= run.deadlineNanos
-                ? limits.backpressure(run.deadlineNanos, true)
-                : Optional.empty();
-        if (term.hasEnded()) {
-            notLeader(run);
-        } else if (rejection.isPresent()) {
-            reject(run.origin, rejection.get().problem(), rejection.get().detail());
-            release(run);
-        } else if (exclusive != null && exclusive != run && run.request.writes()) {
-            run.view.discardLoaded();
-            held.add(run);
-        } else if (exclusive != run && run.scheduler.isBusy()) {
-            run.view.discardLoaded();
-            run.scheduler.await(() -> start(run));
-        } else {
-            evaluate(run);
-        }
-    }
-
     private static boolean mayBeLong(RunRequest request) {
         return !request.scripts().isEmpty()
                 || request.units().stream()
@@ -260,36 +276,28 @@ final class Runs {
                                         .isPresent());
     }
 
-    private void evaluate(PendingRun run) {
+    private Next evaluateAll(PendingRun run) {
         RunLog log = new RunLog(batch, context, run.request);
         if (!log.replay(run.view)) {
-            reject(run.origin, Problem.SESSION_ENDED, "the gateway has abandoned this request");
-            release(run);
-            return;
+            return new Next.Reject(Problem.SESSION_ENDED, "the gateway has abandoned this request");
         }
         // Without a whole chain of records it is unknown which units have run.
         boolean isReplayed = !run.view.hasMisses();
         long maxReplyBytes = run.request.writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
-        run.wait = null;
-        if (run.transaction != null && isReplayed && log.hasNext() && !run.transaction.isReady()) {
-            acquire(run, run.transaction);
-            return;
+        if (isReplayed && log.hasNext() && run.lacksRemoteKeys()) {
+            return Next.ACQUIRE;
         }
+        Optional<Next> wait = Optional.empty();
         while (log.hasNext()
-                && run.wait == null
+                && wait.isEmpty()
                 && !run.view.hasMisses()
                 && log.replyBytes() < maxReplyBytes
                 && (log.replies().isEmpty() || !run.scheduler.isExhausted())
                 && !log.isFull()) {
-            evaluateNext(run, log);
-        }
-        if (run.wait != null && log.replies().isEmpty()) {
-            run.wait.run();
-            return;
+            wait = evaluateNext(run, log);
         }
         if (!isReplayed || log.replies().isEmpty()) {
-            load(run);
-            return;
+            return wait.isPresent() ? wait.get() : load(run);
         }
         if (run.transaction != null) {
             run.transaction.decide();
@@ -301,18 +309,15 @@ final class Runs {
         } else if (run.waiter != null) {
             waiters.remove(run.waiter);
         }
-        long index = Math.max(log.lastIndex(), run.view.requiredIndex());
-        Evaluated evaluated = new Evaluated(run, log, index, context.nanos());
-        if (index > replica.table().applied().index()
-                && (run.waiter == null || context.rules.blockingPopAwaitsCommit())) {
-            uncommitted.addLast(evaluated);
-        } else {
-            committed(evaluated);
-        }
-        release(run);
+        run.result = log;
+        long index = run.waiter == null || context.rules.blockingPopAwaitsCommit()
+                ? Math.max(log.lastIndex(), run.view.requiredIndex())
+                : 0;
+        return log.lastIndex() > 0 ? new Next.Commit(index) : new Next.Confirm(index);
     }
 
-    private void evaluateNext(PendingRun run, RunLog log) {
+    /** Returns what the next unit has to wait for, other than a load. */
+    private Optional<Next> evaluateNext(PendingRun run, RunLog log) {
         RunRequest request = run.request;
         KeyspaceEvents events = request.writes() ? notifications.read(run.view) : KeyspaceEvents.NONE;
         Optional<KeyspaceEvents> offered = KeyspaceEvents.offeredBy(log.next()).filter(_ -> request.writes());
@@ -321,7 +326,7 @@ final class Runs {
                 run.view.require(notifications.update(offered.get()));
                 log.add(new Reply.Bulk(RunCodecV1.encode(events)));
             }
-            return;
+            return Optional.empty();
         }
         Keyspace keyspace = keyspace(request, events, run.view);
         Interpreter interpreter = new Interpreter(keyspace, run.scope);
@@ -339,8 +344,9 @@ final class Runs {
         run.scheduler.charge(interpreter.work());
 
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
-        if (!run.view.hasMisses() && mustWait(run, keyspace)) {
-            return;
+        Optional<Next> wait = run.view.hasMisses() ? Optional.empty() : lockWait(run, keyspace);
+        if (wait.isPresent()) {
+            return wait;
         }
         boolean isSpent = keyspace.budget().isSpent();
         if ((isSpent && run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1))
@@ -358,127 +364,36 @@ final class Runs {
         } else {
             log.add(reply);
         }
+        return Optional.empty();
     }
 
-    /** Whether the unit has used keys that it has not locked, or that a transaction has. Its result is then discarded. */
-    private boolean mustWait(PendingRun run, Keyspace keyspace) {
-        Transaction transaction = run.transaction;
-        if (transaction != null) {
-            if (transaction.plan().addUndeclared(keyspace.usedKeys())) {
-                run.wait = () -> acquire(run, transaction);
-            }
-        } else if (!home.locks().isEmpty()) {
-            Claim claim = Claim.of(keyspace, run.view.hasListed());
-            if (home.locks().blocks(claim)
-                    && (run.request.writes()
-                            ? context.rules.writesWaitForIntents()
-                            : context.rules.readsWaitForIntents())) {
-                run.wait = () -> {
-                    run.view.discardLoaded();
-                    home.locks()
-                            .await(
-                                    claim,
-                                    run.deadlineNanos,
-                                    () -> start(run),
-                                    detail -> reject(run.origin, Problem.OVERLOADED, detail));
-                    release(run);
-                };
-            }
+    /** A unit waits if it has used keys that it has not locked, or that a transaction has. Its result is then discarded. */
+    private Optional<Next> lockWait(PendingRun run, Keyspace keyspace) {
+        if (run.transaction != null) {
+            return run.transaction.plan().addUndeclared(keyspace.usedKeys())
+                    ? Optional.of(Next.ACQUIRE)
+                    : Optional.empty();
         }
-        return run.wait != null;
+        boolean waits =
+                run.request.writes() ? context.rules.writesWaitForIntents() : context.rules.readsWaitForIntents();
+        return leader.locks().isEmpty() || !waits
+                ? Optional.empty()
+                : Optional.of(Claim.of(keyspace, run.view.hasListed()))
+                        .filter(leader.locks()::blocks)
+                        .map(Next.AwaitLocks::new);
     }
 
-    private void acquire(PendingRun run, Transaction transaction) {
-        run.view.discardLoaded();
-        transaction.acquire(
-                () -> {
-                    run.view.include(transaction);
-                    start(run);
-                },
-                failure -> reject(run.origin, failure.problem(), failure.detail()));
-    }
-
-    private void load(PendingRun run) {
-        if (run.transaction != null && run.transaction.remote().hasMisses()) {
-            run.view.discardLoaded();
-            run.transaction.readMissedPages();
-            return;
-        }
+    private Next load(PendingRun run) {
         for (Unit unit : run.request.units().subList(1, run.request.units().size())) {
             LeaderCommands.storedKeys(unit, run.request.database()).forEach(run.view::prefetch);
         }
         if (++run.rounds > CONCURRENT_ROUNDS && exclusive == null && run.transaction == null) {
             exclusive = run;
         }
-        run.view.load(() -> start(run), () -> notLeader(run));
+        return Next.LOAD;
     }
 
-    private void notLeader(PendingRun run) {
-        replica.responder().notLeader(run.origin, replica.term());
-        release(run);
-    }
-
-    /** Unlocks the request's keys, and resumes the writes that it held back. */
-    private void release(PendingRun run) {
-        if (run.transaction != null) {
-            run.transaction.end();
-        }
-        if (exclusive == run) {
-            exclusive = null;
-            List<PendingRun> resumed = List.copyOf(held);
-            held.clear();
-            resumed.forEach(this::start);
-        }
-    }
-
-    void respondToCommitted() {
-        long applied = replica.table().applied().index();
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= applied) {
-            committed(uncommitted.removeFirst());
-        }
-    }
-
-    private void committed(Evaluated evaluated) {
-        PendingRun run = evaluated.run();
-        RunLog log = evaluated.log();
-        int acks = log.lastIndex() == 0
-                ? 0
-                : Math.max(term.configuration().writeQuorum(), term.acknowledgements(log.lastIndex()));
-        RunOutcome done = run.waiter != null
-                        && run.resolved != null
-                        && BlockingCommand.isNullReply(log.replies().getFirst())
-                ? new RunOutcome.Blocked(run.waiter.ticket, run.resolved, run.request.isRetry())
-                : new RunOutcome.Done(log.replies(), acks, log.publishedIndex(), run.request.isRetry());
-        if (log.lastIndex() > 0) {
-            respond(run.origin, done);
-        } else {
-            lease.confirm(new Lease.PendingResponse(
-                    run.origin,
-                    evaluated.evaluatedNanos(),
-                    run.deadlineNanos,
-                    () -> respond(run.origin, done),
-                    detail -> reject(run.origin, Problem.NO_QUORUM, detail)));
-        }
-    }
-
-    /** Sends the logged requests back to their gateways, which get their outcomes from the next leader. */
-    void stepDown() {
-        for (Evaluated each : uncommitted) {
-            if (each.log().lastIndex() > 0) {
-                respond(each.run().origin, new RunOutcome.Unknown());
-            } else {
-                replica.responder().notLeader(each.run().origin, replica.term());
-            }
-        }
-        uncommitted.clear();
-        waiters.stepDown();
-    }
-
-    private void reject(Origin origin, Problem problem, String detail) {
-        respond(origin, new RunOutcome.NotServed(problem, detail));
-    }
-
-    private void respond(Origin origin, RunOutcome outcome) {
+    private void send(Origin origin, RunOutcome outcome) {
         replica.responder().respond(origin, new ClientReply.Executed(outcome));
     }
 }

@@ -47,13 +47,13 @@ final class Scans {
 
     private int inFlight;
 
-    Scans(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Reads reads, Batch batch) {
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.lease = lease;
+    Scans(LeaderContext leader, Reads reads) {
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
+        this.lease = leader.lease();
         this.reads = reads;
-        this.batch = batch;
+        this.batch = leader.batch();
     }
 
     void scan(Origin origin, ScanRequest request, boolean avoidsTransactions, long deadlineNanos) {

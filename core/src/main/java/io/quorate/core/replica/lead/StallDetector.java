@@ -1,6 +1,7 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 
@@ -8,7 +9,7 @@ import io.quorate.core.replica.state.WorkerContext;
  * Detects a stalled leader: one whose writes or reads have waited too long for the quorum. Like etcd's CheckQuorum,
  * except that the leader does not step down: it rejects new writes and reports to the controller.
  */
-final class StallDetector {
+final class StallDetector implements LeaderComponent {
     private final Replica replica;
     private final WorkerContext context;
     private final Lease lease;
@@ -43,7 +44,8 @@ final class StallDetector {
         waitingSinceNanos = context.nanos();
     }
 
-    void tick() {
+    @Override
+    public void tick() {
         if (replica.commitIndex() < replica.log().last().index() && !isStalled()) {
             context.wakeBy(waitingSinceNanos + context.settings.stallNanos());
         }

@@ -6,10 +6,8 @@ import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
-import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.evaluation.RemoteKeys;
 import io.quorate.core.replica.lock.Claim;
-import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.lock.Pauses;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.transaction.KeyUse;
@@ -49,9 +47,6 @@ final class Transaction {
     /** The rejection must reach the gateway before its own deadline, which would make the outcome unknown. */
     private static final long MAX_MARGIN_NANOS = 50 * Now.NANOS_PER_MILLI;
 
-    /** What the transactions of one leader share. */
-    record Home(int partition, WorkerContext context, LeaderTerm term, Locks locks, Coordinator coordinator) {}
-
     private static final class Attempt {
         final RemoteKeys remote;
         final List<Integer> participants = new ArrayList<>(2);
@@ -59,7 +54,8 @@ final class Transaction {
         /** Null for a read without locks. */
         final @Nullable TransactionId id;
 
-        @Nullable Claim reservation;
+        @Nullable
+        Claim reservation;
 
         int pending;
         boolean isReady;
@@ -71,7 +67,9 @@ final class Transaction {
         }
     }
 
-    private final Home home;
+    private final LeaderContext leader;
+    private final Coordinator coordinator;
+    private final int ownPartition;
     private final WorkerContext context;
     private final TransactionPlan plan;
     private final long deadlineNanos;
@@ -87,9 +85,16 @@ final class Transaction {
     private long patienceNanos = FIRST_PATIENCE_NANOS;
 
     /** @param maxReadBytes the limit on the values that it reads */
-    Transaction(Home home, TransactionPlan plan, long deadlineNanos, long maxReadBytes) {
-        this.home = home;
-        this.context = home.context();
+    Transaction(
+            LeaderContext leader,
+            Coordinator coordinator,
+            TransactionPlan plan,
+            long deadlineNanos,
+            long maxReadBytes) {
+        this.leader = leader;
+        this.coordinator = coordinator;
+        this.ownPartition = leader.replica().partition;
+        this.context = leader.worker();
         this.plan = plan;
         this.deadlineNanos = deadlineNanos - Math.clamp((deadlineNanos - context.nanos()) / 8, 0, MAX_MARGIN_NANOS);
         this.maxReadBytes = maxReadBytes;
@@ -126,27 +131,25 @@ final class Transaction {
 
     private void start() {
         stop(false);
-        Pauses pauses = home.coordinator().pauses();
-        if (home.term().hasEnded()) {
+        Pauses pauses = coordinator.pauses();
+        if (leader.term().hasEnded()) {
             onReady.run();
         } else if (context.nanos() >= deadlineNanos || attempts == MAX_ATTEMPTS) {
             fail(failure);
         } else if (!plan.needsLocks() && !needsLocks && attempts < MAX_READS) {
             read(next(null));
-        } else if (home.coordinator().isFull()) {
+        } else if (coordinator.isFull()) {
             fail(new Outcome.NotApplied(
-                    Problem.OVERLOADED, "too many transactions are open in partition " + home.partition()));
+                    Problem.OVERLOADED, "too many transactions are open in partition " + ownPartition));
         } else if (pauses.blocks(plan)) {
             pauses.await(plan, deadlineNanos, this::start);
         } else {
-            Attempt attempt = next(home.coordinator().begin(plan));
+            Attempt attempt = next(coordinator.begin(plan));
             isOrdered |= plan.partitions().size() <= 2;
             if (isOrdered) {
                 lockInOrder(
                         attempt,
-                        context.rules
-                                .lockOrder(plan.partitions(), home.partition())
-                                .iterator());
+                        context.rules.lockOrder(plan.partitions(), ownPartition).iterator());
             } else {
                 reserve(attempt, () -> lockInParallel(attempt));
             }
@@ -155,7 +158,7 @@ final class Transaction {
 
     private Attempt next(@Nullable TransactionId id) {
         context.transactions.conflicts += attempts++ > 0 ? 1 : 0;
-        Attempt attempt = new Attempt(home.partition(), id);
+        Attempt attempt = new Attempt(ownPartition, id);
         current = attempt;
         return attempt;
     }
@@ -206,7 +209,7 @@ final class Transaction {
             return;
         }
         int partition = remaining.next();
-        if (partition == home.partition()) {
+        if (partition == ownPartition) {
             reserve(attempt, () -> lockInOrder(attempt, remaining));
         } else {
             prepare(
@@ -219,7 +222,7 @@ final class Transaction {
 
     private void lockInParallel(Attempt attempt) {
         List<Integer> others = plan.partitions().stream()
-                .filter(partition -> partition != home.partition())
+                .filter(partition -> partition != ownPartition)
                 .toList();
         attempt.pending = others.size();
         for (int partition : others) {
@@ -233,19 +236,19 @@ final class Transaction {
 
     private void reserve(Attempt attempt, Runnable then) {
         Map<Bytes, Claim.Mode> keys = new LinkedHashMap<>();
-        plan.uses(home.partition()).forEach(use -> keys.put(use.key(), Claim.Mode.RESERVED));
+        plan.uses(ownPartition).forEach(use -> keys.put(use.key(), Claim.Mode.RESERVED));
         Claim claim = Claim.toHold(context.rules.reservesHomeKeys() ? keys : Map.of());
-        if (home.term().hasEnded()) {
+        if (leader.term().hasEnded()) {
             start();
-        } else if (home.locks().blocks(claim)) {
-            home.locks()
+        } else if (leader.locks().blocks(claim)) {
+            leader.locks()
                     .await(
                             claim,
                             attempt.participants.isEmpty() ? deadlineNanos : patientUntil(),
                             () -> reserve(attempt, then),
-                            detail -> retry(home.partition(), new Outcome.NotApplied(Problem.OVERLOADED, detail)));
+                            detail -> retry(ownPartition, new Outcome.NotApplied(Problem.OVERLOADED, detail)));
         } else {
-            home.locks().acquire(claim);
+            leader.locks().acquire(claim);
             attempt.reservation = claim;
             then.run();
         }
@@ -292,9 +295,9 @@ final class Transaction {
         context.calls.send(partition, request, untilNanos, reply -> {
             if (attempt != current) {
                 if (attempt.id != null && reply instanceof TransactionReply.Records) {
-                    home.coordinator().release(attempt.id, partition);
+                    coordinator.release(attempt.id, partition);
                 }
-            } else if (home.term().hasEnded()) {
+            } else if (leader.term().hasEnded()) {
                 start();
             } else if (reply instanceof TransactionReply.Records records) {
                 then.accept(records);
@@ -346,14 +349,14 @@ final class Transaction {
         Map<Integer, Entry> changes = remote().changes();
         if (!changes.isEmpty()) {
             TransactionId id = Objects.requireNonNull(Objects.requireNonNull(current).id);
-            home.coordinator().decide(new TransactionRecord.Decision(id, changes));
+            coordinator.decide(new TransactionRecord.Decision(id, changes));
         }
     }
 
     /** Ends the transaction, once the request has been logged or answered. */
     void end() {
         context.transactions.completed += isReady() ? 1 : 0;
-        stop(!home.term().hasEnded());
+        stop(!leader.term().hasEnded());
     }
 
     private void stop(boolean isEvaluated) {
@@ -361,9 +364,9 @@ final class Transaction {
         current = null;
         if (attempt != null && attempt.id != null) {
             if (attempt.reservation != null) {
-                home.locks().release(attempt.reservation, 0);
+                leader.locks().release(attempt.reservation, 0);
             }
-            home.coordinator().end(attempt.id, attempt.participants, isEvaluated);
+            coordinator.end(attempt.id, attempt.participants, isEvaluated);
         }
     }
 }

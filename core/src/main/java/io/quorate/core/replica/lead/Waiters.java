@@ -14,6 +14,7 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.BlockingCommand;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * command again. Until that attempt has run, the waiter has a <em>claim</em>, and the attempts of younger waiters for the
  * same keys are held.
  */
-final class Waiters {
+final class Waiters implements LeaderComponent {
 
     /** How long a claim holds back other waiters. */
     private static final long CLAIM_NANOS = 250 * Now.NANOS_PER_MILLI;
@@ -112,6 +113,7 @@ final class Waiters {
         }
     }
 
+    private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
     private final Batch batch;
@@ -129,10 +131,11 @@ final class Waiters {
     private long lastNumber;
     private long nextSweepNanos;
 
-    Waiters(Replica replica, WorkerContext context, Batch batch, DryRun dryRun) {
-        this.replica = replica;
-        this.context = context;
-        this.batch = batch;
+    Waiters(LeaderContext leader, DryRun dryRun) {
+        this.leader = leader;
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.batch = leader.batch();
         this.dryRun = dryRun;
     }
 
@@ -268,7 +271,7 @@ final class Waiters {
             }
             Queue queue = due.removeFirst();
             if (queue.isStale && !queue.isLoading) {
-                check(queue, new RunView(replica, context, batch));
+                check(queue, new RunView(leader));
             }
             Waiter first = queue.claims.isEmpty() ? null : queue.claims.getFirst();
             Attempt attempt = first == null ? null : first.held;
@@ -360,7 +363,8 @@ final class Waiters {
         dropped.forEach(this::wake);
     }
 
-    void tick() {
+    @Override
+    public void tick() {
         long now = context.nanos();
         while (!timedClaims.isEmpty() && timedClaims.getFirst().claimEndsNanos <= now) {
             // The worker may be dead or paused, and each of its other waiters would delay the queue as long again.
@@ -390,7 +394,8 @@ final class Waiters {
     }
 
     /** Returns the held attempts. The gateways register the other waiters when they learn of the next leader. */
-    void stepDown() {
+    @Override
+    public void stepDown() {
         for (Waiter waiter : List.copyOf(waiters.values())) {
             remove(waiter);
             if (waiter.held != null) {

@@ -19,11 +19,10 @@ final class WriteLimits {
     private final StallDetector stall;
     private final WriteResponder responder;
 
-    WriteLimits(
-            Replica replica, WorkerContext context, LeaderTerm term, StallDetector stall, WriteResponder responder) {
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
+    WriteLimits(LeaderContext leader, StallDetector stall, WriteResponder responder) {
+        this.replica = leader.replica();
+        this.context = leader.worker();
+        this.term = leader.term();
         this.stall = stall;
         this.responder = responder;
     }

@@ -6,6 +6,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.catchup.WriteTracer;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.PendingWrite;
 import io.quorate.core.replica.state.Responder;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
  *
  * <p>Such a write commits like any other. At its deadline, the response reports the acknowledgements received so far.
  */
-final class WriteResponder {
+final class WriteResponder implements LeaderComponent {
     private static final long MAX_MARGIN_NANOS = 50 * Now.NANOS_PER_MILLI;
 
     private record AckRequirement(int acks, long deadlineNanos) {}
@@ -110,7 +111,8 @@ final class WriteResponder {
     }
 
     /** Responds to the writes whose deadline has arrived. */
-    void tick() {
+    @Override
+    public void tick() {
         tracer.tick();
         if (!applied.isEmpty()) {
             respondIf(each -> each.wanted().deadlineNanos() <= context.nanos());
@@ -119,7 +121,8 @@ final class WriteResponder {
     }
 
     /** Responds to all applied writes, because no further acknowledgements will arrive. */
-    void stepDown() {
+    @Override
+    public void stepDown() {
         respondIf(_ -> true);
         inFlight.clear();
         tracer.stepDown();

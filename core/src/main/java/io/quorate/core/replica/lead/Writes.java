@@ -18,200 +18,194 @@ import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.evaluation.AtomicEvaluation;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.evaluation.Evaluation;
-import io.quorate.core.replica.evaluation.Sessions;
-import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.evaluation.RemoteKeys;
 import io.quorate.core.replica.lock.Claim;
-import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.OrphanedWrites;
 import io.quorate.core.replica.state.PendingWrite;
-import io.quorate.core.replica.state.Replica;
-import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.wire.ItemResultsV1;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's write path: evaluate in arrival order, batch into entries, respond once committed and applied. Unlike in
- * etcd, the log holds the effects of commands, not the commands. TLA+ action {@code AppendWrite}.
+ * The {@linkplain PipelineRequest evaluator} of the writes that arrive over HTTP. Unlike in etcd, the log holds the effects of
+ * commands, not the commands. TLA+ action {@code AppendWrite}.
  *
- * <p>A command that depends on the key's state is evaluated against the uncommitted tail on top of the applied state.
- * If the key is not in memory, later commands on it queue behind the load, unless all keys were cleared meanwhile. A
- * blind write is appended at once, unless the partition has pages of collections, which it might have to drop.
+ * <p>A command that depends on the key's state is evaluated against the uncommitted tail on top of the applied state. A
+ * blind write is appended without a read, unless the partition has pages of collections, which it might have to drop, or
+ * earlier writes are waiting for its key.
  */
 final class Writes {
-    private static final Outcome FLUSHES_OTHER_DATABASES = new Outcome.NotApplied(
-            Problem.MISDIRECTED,
-            "FLUSHDB cannot keep the other databases until this worker has learned that every node is upgraded to"
-                    + " 0.3.0; some keys of database 0 remain, so repeat the command");
+    /** One write at this leader. */
+    final class Attempt extends PipelineRequest {
+        private final WriteRequest request;
 
-    private final Replica replica;
-    private final WorkerContext context;
-    private final LeaderTerm term;
+        /** Set once this attempt has logged the write. */
+        private @Nullable PendingWrite write;
+
+        /** The response if it has not. */
+        private Outcome outcome = OrphanedWrites.UNKNOWN;
+
+        private Attempt(Origin origin, WriteRequest request, long deadlineNanos, @Nullable Transaction transaction) {
+            super(leader, origin, deadlineNanos, transaction);
+            this.request = request;
+        }
+
+        @Override
+        Next evaluate() {
+            Optional<Outcome> rejection = limits.rejection(request, deadlineNanos);
+            if (rejection.isPresent()) {
+                return refuse(rejection.get());
+            }
+            if (request.opensSession()) {
+                return deduplicator.openSession(this);
+            }
+            if (request.clears()) {
+                return clear(this);
+            }
+            return request.name().isEmpty()
+                    ? accept(this)
+                    : deduplicator.intercept(this, request.name().get()).orElseGet(() -> accept(this));
+        }
+
+        Next logged(PendingWrite appended) {
+            write = appended;
+            responder.appended(appended);
+            return new Next.Commit(appended.revision.index());
+        }
+
+        /** Ends with an outcome that reveals no state. */
+        Next refuse(Outcome refusal) {
+            outcome = refusal;
+            return Next.RESPOND;
+        }
+
+        /** Ends with an outcome that follows from the log. */
+        Next replay(Outcome recorded) {
+            outcome = recorded;
+            return new Next.Commit(batch.lastAssignedIndex());
+        }
+
+        /** Ends with an outcome that a later write could change, such as a failed condition. */
+        Next confirm(Outcome found) {
+            outcome = found;
+            return new Next.Confirm(batch.lastAssignedIndex());
+        }
+
+        @Override
+        void respond() {
+            if (write == null) {
+                responder.respond(origin, outcome);
+            } else if (write.existed != null) {
+                responder.respond(origin, outcomeOf(write));
+            } else {
+                write.committed = true;
+            }
+        }
+
+        @Override
+        void reject(Problem problem, String detail) {
+            responder.respond(origin, new Outcome.NotApplied(problem, detail));
+        }
+
+        /** The outcome of a write in a closed entry depends on the next leader. */
+        @Override
+        public void deposed() {
+            if (write != null
+                    && write.revision.index() <= leader.replica().log().last().index()) {
+                leader.replica().orphans().add(write, leader.term().configuration());
+            } else {
+                super.deposed();
+            }
+        }
+    }
+
+    private final LeaderContext leader;
+    private final Rules rules;
+    private final Batch batch;
     private final WriteResponder responder;
     private final WriteLimits limits;
-    private final Batch batch;
-    private final Locks locks;
-    private final PendingLoads loads;
     private final Deduplicator deduplicator;
-    private final PendingRejections rejections;
-    private final Deque<PendingWrite> inLog = new ArrayDeque<>();
 
-    Writes(
-            Replica replica,
-            WorkerContext context,
-            LeaderTerm term,
-            Batch batch,
-            Lease lease,
-            WriteLimits limits,
-            WriteResponder responder,
-            Locks locks) {
-        this.locks = locks;
-        this.replica = replica;
-        this.context = context;
-        this.term = term;
-        this.batch = batch;
+    Writes(LeaderContext leader, WriteLimits limits, WriteResponder responder) {
+        this.leader = leader;
+        this.rules = leader.worker().rules;
+        this.batch = leader.batch();
         this.responder = responder;
         this.limits = limits;
-        this.loads = new PendingLoads(replica, this::resume);
-        this.rejections = new PendingRejections(replica, lease, responder);
-        this.deduplicator = new Deduplicator(
-                replica.partition, context, term.configuration(), this, batch, responder, loads, rejections);
+        this.deduplicator = new Deduplicator(leader);
     }
 
     /** @param transaction null if all keys are in this partition */
     void write(Origin origin, WriteRequest request, long deadlineNanos, @Nullable Transaction transaction) {
         responder.register(origin, request, deadlineNanos);
-        admit(new WriteAttempt(origin, request, deadlineNanos, transaction));
+        new Attempt(origin, request, deadlineNanos, transaction).run();
     }
 
-    private void resume(WriteAttempt attempt) {
-        attempt.isWaiting = false;
-        if (term.hasEnded()) {
-            replica.responder().notLeader(attempt.origin, replica.term());
-        } else {
-            admit(attempt);
-        }
-        if (attempt.transaction != null && !attempt.isWaiting) {
-            attempt.transaction.end();
-        }
-    }
-
-    /** Queues the write if a transaction has locked what it needs; returns whether it does. */
-    private boolean waitsForLocks(WriteAttempt attempt, Claim claim) {
-        if (!locks.blocks(claim) || !context.rules.writesWaitForIntents()) {
-            return false;
-        }
-        WriteAttempt later = attempt.withoutLoaded();
-        locks.await(
-                claim,
-                attempt.deadlineNanos,
-                () -> resume(later),
-                detail -> responder.respond(attempt.origin, new Outcome.NotApplied(Problem.OVERLOADED, detail)));
-        return true;
-    }
-
-    private void admit(WriteAttempt attempt) {
-        Optional<Outcome> rejection = limits.rejection(attempt.request, attempt.deadlineNanos);
-        if (rejection.isPresent()) {
-            responder.respond(attempt.origin, rejection.get());
-        } else if (attempt.request.opensSession()) {
-            deduplicator.open(attempt);
-        } else if (attempt.request.clears()) {
-            clearUnlessMarked(attempt, new RunView(replica, context, batch));
-        } else if (attempt.request.name().isPresent()) {
-            deduplicator.admit(attempt, attempt.request.name().get());
-        } else {
-            accept(attempt);
-        }
-    }
-
-    /** Opens a session. An entry opens at most one, because its position is the session ID. */
-    void open(WriteAttempt attempt, Sessions sessions) {
-        batch.makeRoomFor(List.of(), Optional.of(IdempotencyIds.ofSession(batch.revision())));
-        batch.add(sessions.open(attempt.origin.user(), batch.revision(), batch.logTimeMillis()));
-        inLog(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
+    private boolean isBlocked(Claim claim) {
+        return leader.locks().blocks(claim) && rules.writesWaitForIntents();
     }
 
     /**
-     * Rejects a FLUSHDB that would also delete other databases. Its gateway has not yet learned of feature level 4, which
-     * others have used already.
+     * Removes all keys, in an entry of its own. A gateway of release 0.3.0 also sends FLUSHDB in this way until it has learned
+     * of feature level 4, when other gateways may already have used other databases.
      */
-    private void clearUnlessMarked(WriteAttempt attempt, RunView view) {
-        Runnable notLeader = () -> replica.responder().notLeader(attempt.origin, replica.term());
-        if (term.hasEnded()) {
-            notLeader.run();
-        } else if (Databases.isFlushKey(attempt.request.key())
-                && Databases.anyIsMarked(key -> view.read(Space.KEYS, key))) {
-            responder.respond(attempt.origin, FLUSHES_OTHER_DATABASES);
-        } else if (view.hasMisses()) {
-            view.load(() -> clearUnlessMarked(attempt, view), notLeader);
-        } else if (!waitsForLocks(attempt, Claim.toClear())) {
-            limits.rejection(attempt.request, attempt.deadlineNanos)
-                    .ifPresentOrElse(rejection -> responder.respond(attempt.origin, rejection), () -> clear(attempt));
+    private Next clear(Attempt attempt) {
+        if (Databases.isFlushKey(attempt.request.key())
+                && Databases.anyIsMarked(key -> attempt.view.read(Space.KEYS, key))) {
+            return new Next.Reject(
+                    Problem.MISDIRECTED,
+                    "FLUSHDB cannot keep the other databases until this worker has learned that every node is upgraded to"
+                            + " 0.3.0; some keys of database 0 remain, so repeat the command");
         }
-    }
-
-    /** Removes all keys, in an entry of its own. */
-    private void clear(WriteAttempt attempt) {
+        if (attempt.view.hasMisses()) {
+            return Next.LOAD;
+        }
+        if (isBlocked(Claim.toClear())) {
+            return new Next.AwaitLocks(Claim.toClear());
+        }
         batch.close();
         batch.add(new Change.Clear());
-        inLog(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
+        Next next = attempt.logged(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
         batch.close();
+        return next;
     }
 
     /** Accepts a write that is not a retry. */
-    void accept(WriteAttempt attempt) {
+    private Next accept(Attempt attempt) {
         WriteRequest request = attempt.request;
-        if (attempt.transaction != null && !attempt.transaction.isReady()) {
-            WriteAttempt later = attempt.withoutLoaded();
-            attempt.transaction.acquire(() -> resume(later), failure -> responder.respond(attempt.origin, failure));
-            return;
+        if (attempt.lacksRemoteKeys()) {
+            return Next.ACQUIRE;
         }
-        if (attempt.transaction == null && !locks.isEmpty() && waitsForLocks(attempt, Claim.of(request.commands()))) {
-            return;
+        if (attempt.transaction == null && !leader.locks().isEmpty() && isBlocked(Claim.of(request.commands()))) {
+            return new Next.AwaitLocks(Claim.of(request.commands()));
         }
-        boolean blind = !request.isRepeatable()
+        if (!request.isRepeatable()
                 && !request.isAtomic()
                 && !batch.mayHavePages()
-                && Evaluation.isBlind(request.command());
-        Optional<Bytes> unknown = Optional.empty();
+                && Evaluation.isBlind(request.command())
+                && !leader.loads().isInFlight(Space.KEYS, request.key())) {
+            return appendBlind(attempt);
+        }
+        Map<Bytes, Record> before = new TreeMap<>();
         for (Command command : request.commands()) {
-            boolean isUnknown = !attempt.remote().has(command.key())
-                    && known(attempt, Space.KEYS, command.key()) instanceof Lookup.NotInMemory;
-            if (isUnknown && unknown.isEmpty()) {
-                unknown = Optional.of(command.key());
-            }
+            attempt.view.read(Space.KEYS, command.key()).ifPresent(record -> before.put(command.key(), record));
         }
-        Optional<Bytes> wanted = unknown.filter(key -> !blind || loads.isInFlight(Space.KEYS, key));
-        if (wanted.isPresent()) {
-            loads.await(Space.KEYS, wanted.get(), attempt);
-        } else if (blind) {
-            appendBlind(attempt, attempt.known(Space.KEYS, request.key()));
-        } else {
-            evaluate(attempt);
-        }
-    }
-
-    /** Returns the key's state as of the end of the log. */
-    Lookup known(WriteAttempt attempt, Space space, Bytes key) {
-        Lookup inMemory = batch.lookup(space, key);
-        if (!(inMemory instanceof Lookup.NotInMemory)) {
-            attempt.observed(space, key, inMemory);
-        }
-        return attempt.known(space, key);
+        return attempt.view.hasMisses() ? Next.LOAD : apply(attempt, before);
     }
 
     /** Appends the write at once. Whether the key existed is looked up while the entry is being replicated. */
-    private void appendBlind(WriteAttempt attempt, Lookup before) {
+    private Next appendBlind(Attempt attempt) {
         Command command = attempt.request.command();
+        Lookup before = batch.lookup(Space.KEYS, command.key());
         batch.makeRoomFor(List.of(command.key()), Optional.empty());
         long logTime = batch.logTimeMillis();
-        Revision revision = batch.revision();
+        PendingWrite write = new PendingWrite(attempt.origin, batch.revision());
         batch.add(
                 switch (batch.evaluation().of(command, Optional.empty())) {
                     case Evaluation.Result.Store store -> new Change.Put(command.key(), store.record());
@@ -219,32 +213,29 @@ final class Writes {
                     case Evaluation.Result.Read _, Evaluation.Result.Reject _ ->
                         throw new IllegalStateException("a blind write cannot be rejected");
                 });
-        PendingWrite write = new PendingWrite(attempt.origin, revision);
-        inLog(write);
         switch (before) {
             case Lookup.Found(Record record) -> write.existed = !record.expiredAt(logTime);
             case Lookup.Absent _ -> write.existed = false;
             case Lookup.NotInMemory _ ->
-                replica.storeReads()
+                leader.replica()
+                        .storeReads()
                         .load(
                                 Space.KEYS,
                                 command.key(),
                                 record -> {
                                     write.existed = record.filter(found -> !found.expiredAt(logTime))
                                             .isPresent();
-                                    respondIfCommitted(write, applied(write));
+                                    respondIfCommitted(write, outcomeOf(write));
                                 },
                                 () -> loadFailed(write));
         }
+        return attempt.logged(write);
     }
 
-    /**
-     * Handles a failed lookup. Whether the key existed is then unknown: an unreadable record may have expired, and a
-     * dropped replica has no data.
-     */
+    /** Whether the key existed is then unknown: an unreadable record may have expired, and a dropped replica has no data. */
     private void loadFailed(PendingWrite write) {
         write.loadFailed();
-        respondIfCommitted(write, term.hasEnded() ? OrphanedWrites.UNKNOWN : applied(write));
+        respondIfCommitted(write, leader.term().hasEnded() ? OrphanedWrites.UNKNOWN : outcomeOf(write));
     }
 
     private void respondIfCommitted(PendingWrite write, Outcome outcome) {
@@ -253,159 +244,92 @@ final class Writes {
         }
     }
 
-    private void evaluate(WriteAttempt attempt) {
+    /** @param before the stored records of the write's keys, expired or not */
+    private Next apply(Attempt attempt, Map<Bytes, Record> before) {
         WriteRequest request = attempt.request;
+        RemoteKeys remote = attempt.view.remote();
         batch.makeRoomFor(
                 request.commands().stream().map(Command::key).toList(),
                 request.name().map(IdempotencyIds::of));
         long logTime = batch.logTimeMillis();
         Evaluation evaluation = batch.evaluation();
-        switch (AtomicEvaluation.of(
+        return switch (AtomicEvaluation.of(
                 request.commands(),
-                key -> attempt.remote().evaluation(key, evaluation),
-                key -> unexpired(attempt, key, logTime))) {
+                key -> remote.evaluation(key, evaluation),
+                key -> remote.has(key)
+                        ? remote.unexpired(key)
+                        : Optional.ofNullable(before.get(key)).filter(record -> !record.expiredAt(logTime)))) {
             case AtomicEvaluation.Rejected(Outcome outcome) -> {
-                advanceTimePastExpiries(attempt, logTime);
-                rejected(attempt, outcome);
+                // The rejection reveals that expired keys are gone, so log time must pass their expiry.
+                before.forEach((key, record) -> {
+                    if (record.expiredAt(logTime) && !remote.has(key)) {
+                        batch.advanceTimeTo(record.expiresMillis());
+                    }
+                });
+                yield rejected(attempt, outcome);
             }
             case AtomicEvaluation.Accepted(List<Change> changes, List<ItemResult> items) -> {
                 Optional<Outcome> tooLarge = AtomicLimit.rejection(request, changes, items);
-                if (tooLarge.isPresent()) {
-                    responder.respond(attempt.origin, tooLarge.get());
-                } else {
-                    appendAccepted(attempt, changes, items);
-                }
+                yield tooLarge.isPresent() ? attempt.refuse(tooLarge.get()) : append(attempt, before, changes, items);
             }
-        }
+        };
     }
 
-    /**
-     * Advances log time past the expiry of the write's expired keys, because the rejection reveals that they are gone.
-     */
-    private void advanceTimePastExpiries(WriteAttempt attempt, long logTimeMillis) {
-        for (Command command : attempt.request.commands()) {
-            found(attempt, command.key())
-                    .filter(record ->
-                            record.expiredAt(logTimeMillis) && !attempt.remote().has(command.key()))
-                    .ifPresent(record -> batch.advanceTimeTo(record.expiresMillis()));
-        }
-    }
-
-    private static Optional<Record> found(WriteAttempt attempt, Bytes key) {
-        if (attempt.remote().has(key)) {
-            return attempt.remote().stored(key);
-        }
-        return attempt.known(Space.KEYS, key) instanceof Lookup.Found(Record record)
-                ? Optional.of(record)
-                : Optional.empty();
-    }
-
-    private static Optional<Record> unexpired(WriteAttempt attempt, Bytes key, long logTimeMillis) {
-        return attempt.remote().has(key)
-                ? attempt.remote().unexpired(key)
-                : found(attempt, key).filter(record -> !record.expiredAt(logTimeMillis));
-    }
-
-    private void appendAccepted(WriteAttempt attempt, List<Change> changes, List<ItemResult> items) {
+    private Next append(Attempt attempt, Map<Bytes, Record> before, List<Change> changes, List<ItemResult> items) {
+        RemoteKeys remote = attempt.view.remote();
         ItemResult first = items.getFirst();
         List<Revision> revisions = attempt.transaction == null
                 ? List.of()
                 : attempt.request.commands().stream()
-                        .map(command -> attempt.remote().revision(command.key(), batch.revision()))
+                        .map(command -> remote.revision(command.key(), batch.revision()))
                         .toList();
         PendingWrite write = attempt.request.isAtomic()
                 ? PendingWrite.evaluated(
                         attempt.origin, batch.revision(), false, Optional.of(ItemResultsV1.encode(items, revisions)))
                 : PendingWrite.evaluated(attempt.origin, batch.revision(), first.existed(), first.result());
         for (Change change : changes.isEmpty() ? List.of(new Change.Time()) : changes) {
-            if (!attempt.remote().take(change)) {
+            if (!remote.take(change)) {
                 batch.add(change);
             }
-            dropReplacedPages(attempt, change);
-            if (context.rules.maySplitWrite()) {
+            change.clientKey().map(before::get).ifPresent(replaced -> dropPages(replaced, change, remote));
+            if (rules.maySplitWrite()) {
                 batch.close();
             }
         }
         if (attempt.transaction != null) {
             attempt.transaction.decide();
         }
-        attempt.request
-                .name()
-                .ifPresent(writeId ->
-                        batch.add(deduplicator.recordOutcome(attempt, writeId, write, batch.logTimeMillis())));
-        inLog(write);
+        attempt.request.name().ifPresent(writeId -> deduplicator.recordOutcome(attempt, writeId, write));
+        return attempt.logged(write);
     }
 
     /** Only a change of the TTL keeps a collection. */
-    private void dropReplacedPages(WriteAttempt attempt, Change change) {
+    private void dropPages(Record replaced, Change change, RemoteKeys remote) {
         Bytes kept = change instanceof Change.Put put
                 ? StoredCollection.idOf(put.record().value())
                 : Bytes.EMPTY;
-        change.clientKey()
-                .flatMap(key -> found(attempt, key))
-                .map(before -> StoredCollection.idOf(before.value()))
-                .filter(id -> context.rules.dropsReplacedPages(id.equals(kept)))
-                .filter(id -> !attempt.remote().takePage(id, Bytes.EMPTY))
-                .ifPresent(batch::dropPages);
+        Bytes id = StoredCollection.idOf(replaced.value());
+        if (rules.dropsReplacedPages(id.equals(kept)) && !remote.takePage(id, Bytes.EMPTY)) {
+            batch.dropPages(id);
+        }
     }
 
-    private void rejected(WriteAttempt attempt, Outcome outcome) {
+    private Next rejected(Attempt attempt, Outcome outcome) {
         Optional<WriteName> writeId = attempt.request.name();
-        if (writeId.isPresent()) {
-            batch.makeRoomFor(List.of(attempt.request.key()), writeId.map(IdempotencyIds::of));
-            PendingWrite write = PendingWrite.rejected(attempt.origin, batch.revision(), outcome);
-            batch.add(deduplicator.recordOutcome(attempt, writeId.get(), write, batch.logTimeMillis()));
-            inLog(write);
-        } else {
-            reject(attempt, outcome);
+        if (writeId.isEmpty()) {
+            return attempt.confirm(outcome);
         }
+        batch.makeRoomFor(List.of(attempt.request.key()), writeId.map(IdempotencyIds::of));
+        PendingWrite write = PendingWrite.rejected(attempt.origin, batch.revision(), outcome);
+        deduplicator.recordOutcome(attempt, writeId.get(), write);
+        return attempt.logged(write);
     }
 
-    /** Rejects the write without logging it, after confirming leadership. */
-    void reject(WriteAttempt attempt, Outcome outcome) {
-        rejections.add(attempt, outcome, batch.lastAssignedIndex(), context.nanos());
-        respondToCommitted();
-    }
-
-    private void inLog(PendingWrite write) {
-        inLog.addLast(write);
-        responder.appended(write);
-    }
-
-    void respondToCommitted() {
-        long applied = replica.table().applied().index();
-        while (!inLog.isEmpty() && inLog.getFirst().revision.index() <= applied) {
-            PendingWrite write = inLog.removeFirst();
-            if (write.existed != null) {
-                responder.respond(write.origin, applied(write));
-            } else {
-                write.committed = true;
-            }
-        }
-        rejections.respondToCommitted();
-    }
-
-    private Outcome applied(PendingWrite write) {
+    private Outcome outcomeOf(PendingWrite write) {
+        LeaderTerm term = leader.term();
         return write.outcome(
                 term.acknowledgements(write.revision.index()),
                 term.configuration().members().size(),
                 term.configuration().writeQuorum());
-    }
-
-    /**
-     * Orphans the logged writes, whose outcome depends on the next leader, and returns the others to their gateways.
-     */
-    void stepDown() {
-        long last = replica.log().last().index();
-        for (PendingWrite write : inLog) {
-            if (write.revision.index() <= last) {
-                replica.orphans().add(write, term.configuration());
-            } else {
-                replica.responder().notLeader(write.origin, replica.term());
-            }
-        }
-        inLog.clear();
-        rejections.stepDown();
-        loads.stepDown();
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.rules.ClockSteps;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
  * members have granted a request sent after the read arrived, like ReadIndex. The lease is renewed only on demand. It
  * counts from when the request was sent and a member's promise from when it was received, so the promise outlasts it.
  */
-public final class Lease {
+public final class Lease implements LeaderComponent {
     /**
      * A response that is valid only if no other leader existed when it was computed.
      *
@@ -139,6 +140,7 @@ public final class Lease {
     }
 
     /** Resends lease requests and rejects the requests that have timed out. */
+    @Override
     public void tick() {
         if (!waiting.isEmpty()) {
             rejectOverdue();
@@ -165,6 +167,7 @@ public final class Lease {
         return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().queuedNanos();
     }
 
+    @Override
     public void stepDown() {
         waiting.forEach(each -> replica.responder().notLeader(each.response().origin(), replica.term()));
         waiting.clear();

@@ -2,6 +2,7 @@ package io.quorate.core.replica.lock;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.replica.lock.Claim.Mode;
+import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
  * <p>A transaction also waits for earlier requests that it conflicts with, so nothing starves. It gets all its locks in a
  * partition at once, and waits for partitions only in ascending order, so there is no deadlock.
  */
-public final class Locks {
+public final class Locks implements LeaderComponent {
     static final int MAX_WAITING = 4_096;
 
     /** @param resume must check the locks again */
@@ -159,6 +160,7 @@ public final class Locks {
         return taken;
     }
 
+    @Override
     public void tick() {
         for (Waiter waiter : waiting) {
             if (waiter.deadlineNanos() <= context.nanos()) {
@@ -170,6 +172,7 @@ public final class Locks {
         }
     }
 
+    @Override
     public void stepDown() {
         takeWaiters().forEach(waiter -> waiter.resume().run());
     }

@@ -1,4 +1,4 @@
-package io.quorate.core.replica.lead;
+package io.quorate.core.replica.poll;
 
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
@@ -12,7 +12,6 @@ import io.quorate.core.replica.state.MessageRing;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -20,7 +19,7 @@ import java.util.OptionalLong;
  * Serves the pub/sub feeds of the workers from the replica's {@link MessageRing}. Returning messages needs no lease,
  * because committed entries are final. Reporting the end of the log, or that a position is unknown, does.
  */
-final class Feeds {
+public final class Feeds {
     /** A reply takes no further entry once it has this size. */
     private static final long REPLY_BYTES = 1 << 20;
 
@@ -30,37 +29,59 @@ final class Feeds {
      */
     private static final long PROGRESS_NANOS = 500 * Now.NANOS_PER_MILLI;
 
-    private static final class Waiting {
-        final Origin origin;
+    private final class Waiting extends LongPolls.Poll {
         final long afterIndex;
-        long untilNanos;
 
         Waiting(Origin origin, long afterIndex, long untilNanos) {
-            this.origin = origin;
+            super(origin, untilNanos);
             this.afterIndex = afterIndex;
-            this.untilNanos = untilNanos;
+        }
+
+        @Override
+        boolean respondIfReady() {
+            return respondIfDue(this);
+        }
+
+        @Override
+        void timedOut() {
+            untilNanos = context.nanos();
+            respondIfDue(this);
+        }
+
+        /** The feed gets its current position, from which it resumes. */
+        @Override
+        void deposed() {
+            timedOut();
         }
     }
 
     private final Replica replica;
     private final WorkerContext context;
     private final Lease lease;
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final LongPolls polls;
 
-    Feeds(Replica replica, WorkerContext context, Lease lease) {
+    public Feeds(Replica replica, WorkerContext context, Lease lease) {
         this.replica = replica;
         this.context = context;
         this.lease = lease;
+        this.polls = new LongPolls(context, context.settings.maxWaiting());
     }
 
-    void handle(Origin origin, FeedRequest request, long deadlineNanos) {
+    public LongPolls polls() {
+        return polls;
+    }
+
+    public void handle(Origin origin, FeedRequest request, long deadlineNanos) {
         switch (request) {
             case FeedRequest.FindEnd find -> confirm(origin, deadlineNanos, end(find.agoMillis()));
             case FeedRequest.Poll poll
             when poll.afterIndex() > replica.log().last().index() -> confirm(origin, deadlineNanos, gone());
             case FeedRequest.Poll poll -> {
                 long untilNanos = Math.min(deadlineNanos, context.nanos() + poll.waitMillis() * Now.NANOS_PER_MILLI);
-                await(new Waiting(origin, poll.afterIndex(), untilNanos));
+                if (!polls.offer(new Waiting(origin, poll.afterIndex(), untilNanos))) {
+                    String detail = "too many feeds are waiting in partition " + replica.partition;
+                    respond(origin, new FeedOutcome.NotServed(Problem.OVERLOADED, detail));
+                }
             }
         }
     }
@@ -86,21 +107,6 @@ final class Feeds {
                 deadlineNanos,
                 () -> respond(origin, outcome),
                 detail -> respond(origin, new FeedOutcome.NotServed(Problem.NO_QUORUM, detail))));
-    }
-
-    private void await(Waiting poll) {
-        waiting.removeIf(other -> other.origin.equals(poll.origin));
-        if (waiting.size() >= context.settings.maxWaiting()) {
-            String detail = "too many feeds are waiting in partition " + replica.partition;
-            respond(poll.origin, new FeedOutcome.NotServed(Problem.OVERLOADED, detail));
-        } else if (!respondIfDue(poll)) {
-            waiting.add(poll);
-        }
-    }
-
-    /** Responds to the polls that have messages or have waited long enough. */
-    void poll() {
-        waiting.removeIf(this::respondIfDue);
     }
 
     private boolean respondIfDue(Waiting poll) {
@@ -132,14 +138,8 @@ final class Feeds {
         if (upTo > poll.afterIndex) {
             poll.untilNanos = Math.min(poll.untilNanos, context.nanos() + PROGRESS_NANOS);
         }
-        context.wakeBy(poll.untilNanos);
-        return false;
-    }
 
-    /** Sends each feed its current position, from which it resumes on the next leader. */
-    void stepDown() {
-        waiting.forEach(poll -> poll.untilNanos = context.nanos());
-        poll();
+        return false;
     }
 
     private long applied() {

@@ -1,4 +1,4 @@
-package io.quorate.core.replica.lead;
+package io.quorate.core.replica.poll;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyChange;
@@ -20,9 +20,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A leader's watches. Changes come from the committed entries retained in memory. These are identical on all replicas,
@@ -31,7 +29,7 @@ import java.util.Optional;
  * <p>Returning changes needs no lease, because committed entries are final. Reporting that nothing changed, or that a
  * position is unknown, does.
  */
-final class Watches {
+public final class Watches {
     /** The maximum number of waiting watches per partition. */
     static final int MAX_WAITING = 1_024;
 
@@ -44,11 +42,43 @@ final class Watches {
     /** A waiting watch gets a progress response once it has skipped more than the retained bytes divided by this. */
     private static final int SKIPPED_DIVISOR = 4;
 
-    /**
-     * @param startIndex the entry after which the watch started
-     * @param examinedIndex the last entry examined without a match
-     */
-    private record Waiting(Origin origin, WatchRequest request, long untilNanos, long startIndex, long examinedIndex) {}
+    private final class Waiting extends LongPolls.Poll {
+        final WatchRequest request;
+
+        /** The entry after which the watch started. */
+        final long startIndex;
+
+        /** The last entry examined without a match. */
+        long examinedIndex;
+
+        Waiting(Origin origin, WatchRequest request, long untilNanos, long startIndex) {
+            super(origin, untilNanos);
+            this.request = request;
+            this.startIndex = startIndex;
+            this.examinedIndex = startIndex;
+        }
+
+        @Override
+        boolean respondIfReady() {
+            return poll(this);
+        }
+
+        @Override
+        void timedOut() {
+            Revision examined = revisionAt(examinedIndex);
+            lease.confirm(new Lease.PendingResponse(
+                    origin,
+                    context.nanos(),
+                    context.nanos() + CONFIRM_NANOS,
+                    () -> respond(origin, List.of(), examined),
+                    detail -> reject(origin, Problem.NO_QUORUM, detail)));
+        }
+
+        @Override
+        void deposed() {
+            replica.responder().notLeader(origin, replica.term());
+        }
+    }
 
     private record Found(KeyChange change, Revision entry) {}
 
@@ -56,18 +86,22 @@ final class Watches {
     private final WorkerContext context;
     private final Lease lease;
     private final long barrier;
-    private List<Waiting> waiting = new ArrayList<>();
-    private long earliestNanos = Long.MAX_VALUE;
+    private final LongPolls polls;
 
     /** @param barrier the first entry of the leader's term */
-    Watches(Replica replica, WorkerContext context, Lease lease, long barrier) {
+    public Watches(Replica replica, WorkerContext context, Lease lease, long barrier) {
         this.replica = replica;
         this.context = context;
         this.lease = lease;
         this.barrier = barrier;
+        this.polls = new LongPolls(context, MAX_WAITING);
     }
 
-    void watch(Origin origin, WatchRequest request, long deadlineNanos) {
+    public LongPolls polls() {
+        return polls;
+    }
+
+    public void watch(Origin origin, WatchRequest request, long deadlineNanos) {
         if (request.after().isEmpty()) {
             respond(origin, List.of(), replica.table().applied().index());
             return;
@@ -90,7 +124,9 @@ final class Watches {
         }
         long begin = Math.max(context.rules.watchedAfter(seen, barrier), base);
         long untilNanos = Math.min(deadlineNanos, context.nanos() + request.waitMillis() * Now.NANOS_PER_MILLI);
-        poll(new Waiting(origin, request, untilNanos, begin, begin)).ifPresent(this::await);
+        if (!polls.offer(new Waiting(origin, request, untilNanos, begin))) {
+            reject(origin, Problem.OVERLOADED, "too many watches are waiting in partition " + replica.partition);
+        }
     }
 
     private boolean hasOtherTerm(Revision after) {
@@ -117,54 +153,31 @@ final class Watches {
         replica.responder().respond(origin, new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
     }
 
-    private void await(Waiting watch) {
-        if (waiting.size() >= MAX_WAITING) {
-            reject(
-                    watch.origin(),
-                    Problem.OVERLOADED,
-                    "too many watches are waiting in partition " + replica.partition);
-            return;
-        }
-        waiting.removeIf(other -> other.origin().equals(watch.origin()));
-        waiting.add(watch);
-        earliestNanos = Math.min(earliestNanos, watch.untilNanos());
-        context.wakeBy(watch.untilNanos());
-    }
-
-    /** Polls the waiting watches after entries were applied. */
-    void advanced() {
-        if (waiting.isEmpty()) {
-            return;
-        }
-        List<Waiting> before = waiting;
-        waiting = new ArrayList<>();
-        before.forEach(watch -> poll(watch).ifPresent(waiting::add));
-    }
-
-    /** Responds with the new changes, or returns the watch if there are none and it may keep waiting. */
-    private Optional<Waiting> poll(Waiting watch) {
-        WatchRequest request = watch.request();
+    /** Responds with the new changes, or returns false if there are none and the watch may keep waiting. */
+    private boolean poll(Waiting watch) {
+        WatchRequest request = watch.request;
         long end = context.rules.watchedUpTo(
                 replica.table().applied().index(), replica.log().last().index());
         List<Found> changes = new ArrayList<>();
         long bytes = 0;
         int examined = 0;
-        long index = watch.examinedIndex();
+        long index = watch.examinedIndex;
         while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
             Entry entry = replica.log().entryAt(index + 1);
             if (context.rules.endsWatches(entry) && clearsAny(entry, request.prefix())) {
                 cleared(watch, changes, index);
-                return Optional.empty();
+                return true;
             }
             index++;
             examined += 1 + entry.changes().size();
             bytes += add(changes, entry, seenItems(request, index), request.prefix());
         }
         if (changes.isEmpty() && index >= end && mayWait(watch, index)) {
-            return Optional.of(new Waiting(watch.origin(), request, watch.untilNanos(), watch.startIndex(), index));
+            watch.examinedIndex = index;
+            return false;
         }
-        respond(watch.origin(), changes, index);
-        return Optional.empty();
+        respond(watch.origin, changes, index);
+        return true;
     }
 
     private static boolean clearsAny(Entry entry, Bytes prefix) {
@@ -179,12 +192,12 @@ final class Watches {
     private void cleared(Waiting watch, List<Found> before, long index) {
         if (before.isEmpty()) {
             reject(
-                    watch.origin(),
+                    watch.origin,
                     Problem.POSITION_GONE,
                     "keys of partition %d were flushed at entry %d, and the position is before it"
                             .formatted(replica.partition, index + 1));
         } else {
-            respond(watch.origin(), before, index);
+            respond(watch.origin, before, index);
         }
     }
 
@@ -198,8 +211,8 @@ final class Watches {
      */
     private boolean mayWait(Waiting watch, long examined) {
         long skipped =
-                replica.log().bytesAfter(watch.startIndex()) - replica.log().bytesAfter(examined);
-        return context.nanos() < watch.untilNanos() && skipped <= context.retainedBytes() / SKIPPED_DIVISOR;
+                replica.log().bytesAfter(watch.startIndex) - replica.log().bytesAfter(examined);
+        return context.nanos() < watch.untilNanos && skipped <= context.retainedBytes() / SKIPPED_DIVISOR;
     }
 
     /** Adds the entry's changes from {@code fromItem} on; returns their bytes. */
@@ -245,46 +258,5 @@ final class Watches {
                 ? List.of()
                 : found.stream().map(Found::entry).toList();
         replica.responder().respond(origin, new ClientReply.Watched(changes, entries));
-    }
-
-    /** Responds to the watches whose wait has elapsed. */
-    void tick() {
-        if (waiting.isEmpty()) {
-            return;
-        }
-        if (earliestNanos <= context.nanos()) {
-            respondToDue();
-        }
-        context.wakeBy(earliestNanos);
-    }
-
-    private void respondToDue() {
-        earliestNanos = Long.MAX_VALUE;
-        Iterator<Waiting> each = waiting.iterator();
-        while (each.hasNext()) {
-            Waiting watch = each.next();
-            if (watch.untilNanos() <= context.nanos()) {
-                each.remove();
-                respondUnchanged(watch);
-            } else {
-                earliestNanos = Math.min(earliestNanos, watch.untilNanos());
-            }
-        }
-    }
-
-    /** Responds with no changes, after confirming leadership. */
-    private void respondUnchanged(Waiting watch) {
-        Revision examined = revisionAt(watch.examinedIndex());
-        lease.confirm(new Lease.PendingResponse(
-                watch.origin(),
-                context.nanos(),
-                context.nanos() + CONFIRM_NANOS,
-                () -> respond(watch.origin(), List.of(), examined),
-                detail -> reject(watch.origin(), Problem.NO_QUORUM, detail)));
-    }
-
-    void stepDown() {
-        waiting.forEach(watch -> replica.responder().notLeader(watch.origin(), replica.term()));
-        waiting.clear();
     }
 }

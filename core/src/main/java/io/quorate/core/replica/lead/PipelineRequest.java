@@ -1,0 +1,141 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Problem;
+import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.state.Origin;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader's pipeline, as one request passes through it: evaluate, wait and evaluate again if necessary, commit, respond.
+ *
+ * <p>A subclass is an <em>evaluator</em>. It reads the partition through the {@link #view}, adds its effects to the open entry,
+ * and returns what comes {@link Next}. It never waits itself: loads, locks, other partitions, the commit, the lease and the
+ * end of the term are handled here, in the same way for {@link Writes}, {@link Runs} and the {@link Participant}.
+ */
+abstract class PipelineRequest implements CommitQueue.Listener {
+    final Origin origin;
+    final long deadlineNanos;
+    final RunView view;
+
+    /** Set if the keys are in several partitions. */
+    final @Nullable Transaction transaction;
+
+    private final LeaderContext leader;
+    private boolean needsLease;
+    private long evaluatedNanos;
+
+    PipelineRequest(LeaderContext leader, Origin origin, long deadlineNanos, @Nullable Transaction transaction) {
+        this.leader = leader;
+        this.origin = origin;
+        this.deadlineNanos = deadlineNanos;
+        this.transaction = transaction;
+        this.view = new RunView(leader);
+    }
+
+    /** Runs the request on the end of the log. Unless it returns {@link Next.Commit}, it must not change any key. */
+    abstract Next evaluate();
+
+    /** Sends the result of the last evaluation. */
+    abstract void respond();
+
+    abstract void reject(Problem problem, String detail);
+
+    /** Called when the request ends, or waits for more than its own reads and its turn. It may be called again. */
+    void yielded() {}
+
+    /** Starts the request, or continues it after a wait. */
+    final void run() {
+        if (leader.term().hasEnded()) {
+            giveBack();
+            return;
+        }
+        Next next = evaluate();
+        if (!(next instanceof Next.Load) || view.remote().hasMisses()) {
+            view.discardLoaded();
+        }
+        switch (next) {
+            case Next.Load _ -> load();
+            case Next.Acquire _ -> acquire(Objects.requireNonNull(transaction));
+            case Next.AwaitTurn(Consumer<Runnable> queue) -> queue.accept(this::run);
+            case Next.AwaitLocks(Claim claim) -> {
+                leader.locks().await(claim, deadlineNanos, this::run, detail -> reject(Problem.OVERLOADED, detail));
+                yielded();
+            }
+            case Next.Commit(long index) -> respondAfter(index, false);
+            case Next.Confirm(long index) -> respondAfter(index, true);
+            case Next.Reject(Problem problem, String detail) -> {
+                reject(problem, detail);
+                end();
+            }
+        }
+    }
+
+    /** Whether the keys of other partitions are still missing, which {@link Next#ACQUIRE} gets. */
+    final boolean lacksRemoteKeys() {
+        return transaction != null && !transaction.isReady();
+    }
+
+    private void load() {
+        if (transaction != null && view.remote().hasMisses()) {
+            transaction.readMissedPages();
+        } else {
+            view.load(this::run, this::giveBack);
+        }
+    }
+
+    private void acquire(Transaction across) {
+        across.acquire(
+                () -> {
+                    view.include(across);
+                    run();
+                },
+                failure -> reject(failure.problem(), failure.detail()));
+    }
+
+    private void respondAfter(long index, boolean confirms) {
+        needsLease = confirms;
+        evaluatedNanos = leader.worker().nanos();
+        leader.commits().await(index, this);
+        end();
+    }
+
+    @Override
+    public final void applied() {
+        if (needsLease) {
+            leader.lease()
+                    .confirm(new Lease.PendingResponse(
+                            origin,
+                            evaluatedNanos,
+                            deadlineNanos,
+                            this::respond,
+                            detail -> reject(Problem.NO_QUORUM, detail)));
+        } else {
+            respond();
+        }
+    }
+
+    /** Lets the gateway send the request to the next leader. An evaluator overrides this if that could apply it twice. */
+    @Override
+    public void deposed() {
+        notLeader();
+    }
+
+    private void giveBack() {
+        notLeader();
+        end();
+    }
+
+    private void notLeader() {
+        leader.replica().responder().notLeader(origin, leader.replica().term());
+    }
+
+    private void end() {
+        if (transaction != null) {
+            transaction.end();
+        }
+        yielded();
+    }
+}
