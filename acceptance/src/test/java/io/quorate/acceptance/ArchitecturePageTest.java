@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks that every class, method and package named in ARCHITECTURE.md exists. */
+/** Checks that the classes, members and packages named in the descriptions of the code exist. */
 class ArchitecturePageTest {
-    private static final Path PAGE = Path.of("../ARCHITECTURE.md");
+    private static final List<String> SOURCES =
+            List.of("ARCHITECTURE.md", "docs/formats.md", "core/src/main/java", "server/src/main/java");
+    private static final Pattern JAVADOC_CODE = Pattern.compile("\\{@code[\\s*]+([^}]+)}");
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
     private static final Pattern PACKAGE = Pattern.compile("`((?:core|server)\\.[a-z.]+)`");
 
@@ -24,7 +27,7 @@ class ArchitecturePageTest {
             ArchitectureTest.PRODUCT.stream().collect(groupingBy(JavaClass::getSimpleName));
 
     @Test
-    void everyClassAndMethodExists() throws IOException {
+    void everyClassAndMemberExists() throws IOException {
         assertThat(named(CLASS))
                 .hasSizeGreaterThan(20)
                 .filteredOn(name -> !exists(name.group(1), name.group(2)))
@@ -32,11 +35,11 @@ class ArchitecturePageTest {
                 .isEmpty();
     }
 
-    private boolean exists(String type, @Nullable String method) {
+    private boolean exists(String type, @Nullable String member) {
         return classes.getOrDefault(type, List.of()).stream()
-                .anyMatch(found -> method == null
-                        || found.getMethods().stream()
-                                .anyMatch(each -> each.getName().equals(method)));
+                .anyMatch(found -> member == null
+                        || found.getMembers().stream()
+                                .anyMatch(each -> each.getName().equals(member)));
     }
 
     @Test
@@ -49,6 +52,19 @@ class ArchitecturePageTest {
     }
 
     private static List<MatchResult> named(Pattern what) throws IOException {
-        return what.matcher(Files.readString(PAGE)).results().toList();
+        StringBuilder text = new StringBuilder();
+        for (String source : SOURCES) {
+            try (Stream<Path> files = Files.walk(Path.of("..", source))) {
+                for (Path file :
+                        files.filter(ArchitecturePageTest::describesCode).toList()) {
+                    text.append(JAVADOC_CODE.matcher(Files.readString(file)).replaceAll("`$1`"));
+                }
+            }
+        }
+        return what.matcher(text).results().toList();
+    }
+
+    private static boolean describesCode(Path file) {
+        return file.endsWith("package-info.java") || file.toString().endsWith(".md");
     }
 }

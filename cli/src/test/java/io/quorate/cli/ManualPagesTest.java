@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Every link in the manual resolves. */
 class ManualPagesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final List<String> DIRECTORYS = List.of("", "docs", "docs/adr", "spec");
+    private static final List<String> DIRECTORIES = List.of("", "docs", "docs/adr", "spec", "benchmarks");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -59,7 +59,7 @@ class ManualPagesTest {
 
     private static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>();
-        for (String directory : DIRECTORYS) {
+        for (String directory : DIRECTORIES) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve(directory), "*.md")) {
                 files.forEach(pages::add);
             }

@@ -1,9 +1,25 @@
 /**
- * The model of Redis commands, shared by gateways, leaders and the Lua engine.
+ * The model of Redis commands, shared by gateways, leaders and the Lua engine. Each {@code Unit} of a request runs on a
+ * {@code Keyspace}, within a {@code Budget}, and produces a {@code Reply}. {@code RedisEnvironment} is what the leader
+ * needs from its worker to do so.
  *
- * <p>A gateway sends a {@code RunRequest} to a partition's leader. Each of its {@code Unit}s runs on a {@code Keyspace},
- * within a {@code Budget}, and produces a {@code Reply}. {@code RedisEnvironment} is what the leader needs from its
- * worker to do so.
+ * <p>A command takes this path:
+ *
+ * <ol>
+ * <li>{@code server.redis}: {@code CommandDispatcher} looks the command up and authorizes it. {@code KeyCalls} finds
+ *     its partition, and {@code PartitionQueues} sends the connection's commands for that partition as one
+ *     {@code RunRequest}.
+ * <li>{@code core.worker}: {@code RunMerger} combines the requests of different connections for one partition. The
+ *     {@code Gateway} gives a writing request one of its {@code RetrySlots}, and retries it until it has an outcome.
+ * <li>{@code core.replica.lead}: {@code Runs} passes each command, transaction or script to the {@code Interpreter}. It
+ *     reads through a {@code RunView}, and {@code RunLog} appends its changes, together with its reply for retries.
+ * </ol>
+ *
+ * <p>A published message is a change too. Each replica keeps it in a {@code MessageRing}, from which {@code Feeds}
+ * serves it to the {@code MessageFeed} of each worker that has subscribers.
+ *
+ * <p>A blocking command is a series of requests, which the gateway's {@code BlockedClients} sends. The leader's
+ * {@code Waiters} queues and wakes it, but only the gateway's next attempt pops (ADR 43).
  */
 @NullMarked
 package io.quorate.core.redis;

@@ -9,6 +9,8 @@
  *
  * <p>Every top-level encoding starts with its format version. None has its own checksum, because log blocks, network
  * frames and store files have one. Decoders throw {@link MalformedException}.
+ *
+ * <p>docs/formats.md lists the versions of all formats.
  */
 @NullMarked
 package io.quorate.core.wire;

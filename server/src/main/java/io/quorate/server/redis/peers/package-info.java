@@ -1,4 +1,7 @@
-/** Queries between the Redis servers of a cluster's workers, and the script cache that they share through them. */
+/**
+ * Queries between the Redis servers of a cluster's workers. They share scripts, subscription counts and client lists
+ * through {@code PeerQueries}.
+ */
 @NullMarked
 package io.quorate.server.redis.peers;
 

@@ -5,6 +5,8 @@
  * temporary files, journals the keys and renames the files into place. {@code JsonLayout} defines the directories and
  * {@code JsonRecords} the file content. {@link io.quorate.server.store.json.RecordDirectory} uses the same files for
  * import and export.
+ *
+ * <p>docs/formats.md lists the versions of all formats.
  */
 @NullMarked
 package io.quorate.server.store.json;
