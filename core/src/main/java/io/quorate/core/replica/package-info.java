@@ -3,7 +3,7 @@
  * directives.
  *
  * <p>The subpackages are layered in this order: {@code rules}, {@code table}, {@code state}, {@code evaluation}, {@code
- * follow}, {@code catchup}, {@code lease}, {@code lead}.
+ * follow}, {@code catchup}, {@code lease}, {@code lock}, {@code poll}, {@code lead}.
  */
 @NullMarked
 package io.quorate.core.replica;
