@@ -12,8 +12,6 @@
   <name>Quorate benchmarks</name>
 
   <properties>
-    <!-- The code that JMH generates is not subject to the checks of this project. -->
-    <quorate.errorprone>-XepExcludedPaths:.*/generated-sources/.*</quorate.errorprone>
     <quorate.slow.tests>any() | none()</quorate.slow.tests>
   </properties>
 
@@ -34,36 +32,10 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <proc>full</proc>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <proc>none</proc>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <!-- target/lib: the libraries that the distribution does not have, for the script. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -13,9 +13,6 @@
       <scope>runtime</scope>
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
-        <include>org.openjdk.jmh:*</include>
-        <include>net.sf.jopt-simple:*</include>
-        <include>org.apache.commons:commons-math3</include>
         <include>org.hdrhistogram:*</include>
       </includes>
     </dependencySet>

@@ -1,13 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.command.CollectionsCommand;
-import io.quorate.benchmarks.command.IdleCommand;
 import io.quorate.benchmarks.command.JobsCommand;
-import io.quorate.benchmarks.command.ListingCommand;
 import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.PeersCommand;
 import io.quorate.benchmarks.command.RecoveryCommand;
-import io.quorate.benchmarks.command.RedisCommand;
 import io.quorate.benchmarks.command.ScaleCommand;
 import io.quorate.benchmarks.command.SizeCommand;
 import io.quorate.benchmarks.command.SteadyCommand;
@@ -19,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The entry point of {@code quorate bench}, except for {@code micro}, which runs JMH. */
+/** The entry point of {@code quorate bench}. */
 @Command(
         name = "quorate bench",
         mixinStandardHelpOptions = true,
@@ -27,19 +23,15 @@ import redis.clients.jedis.exceptions.JedisException;
         subcommands = {
             LoadCommand.class,
             PeersCommand.class,
-            RedisCommand.class,
-            CollectionsCommand.class,
             JobsCommand.class,
-            IdleCommand.class,
             RecoveryCommand.class,
             UpkeepCommand.class,
             SizeCommand.class,
             ScaleCommand.class,
-            SteadyCommand.class,
-            ListingCommand.class
+            SteadyCommand.class
         },
         description = {
-            "Runs benchmarks. 'quorate bench micro' runs the JMH microbenchmarks.",
+            "Runs benchmarks.",
             "Exit codes: 0 success, 1 could not run, 2 usage error, 3 an acknowledged write was lost."
         })
 public final class BenchMain {

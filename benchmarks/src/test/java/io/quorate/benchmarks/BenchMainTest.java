@@ -41,13 +41,12 @@ class BenchMainTest {
     void aUsageErrorIsExitCode2() throws IOException {
         try (LoopbackStore store = LoopbackStore.honest()) {
             assertThat(load(store, "hop:2")).isEqualTo(2);
-            assertThat(load(store, "ycsb-e:2")).isEqualTo(2);
         }
         assertThat(run("load", "--load", "put:1")).isEqualTo(2);
         assertThat(run("peers", "--only", "mysql")).isEqualTo(2);
         assertThat(run("redis", "--only", "pipeline-set", "--rounds", "0")).isEqualTo(2);
         assertThat(run("redis", "--baseline", "no-such-build")).isEqualTo(2);
-        assertThat(run("collections", "--multiple", "0")).isEqualTo(2);
+        assertThat(run("peers", "--with", "mysql")).isEqualTo(2);
         assertThat(run("jobs", "--faults", "0")).isEqualTo(2);
         assertThat(printed.toString()).contains("--keys must be at least 1.", "no-such-build does not.");
     }

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class DiskUsage {
     private DiskUsage() {}
 
-    /** Returns the total size of the files with this suffix, ignoring any that are deleted concurrently. */
-    public static long bytes(Path directory, String suffix) {
+    /** Returns the total size of the files, ignoring any that are deleted concurrently. */
+    public static long bytes(Path directory) {
         AtomicLong sum = new AtomicLong();
         try {
             Files.walkFileTree(directory, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    sum.addAndGet(file.toString().endsWith(suffix) ? attributes.size() : 0);
+                    sum.addAndGet(attributes.size());
                     return FileVisitResult.CONTINUE;
                 }
 

@@ -1,12 +1,8 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.load.Load;
-import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LostWriteException;
-import io.quorate.benchmarks.load.ReadBackResult;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.StoreKind;
-import io.quorate.benchmarks.stores.Subject;
 import io.quorate.benchmarks.stores.Workspace;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +26,9 @@ public final class FailoverBenchmark {
      */
     public static List<Outage> kill(Workspace workspace, int kills, Consumer<Outage> onOutage) {
         List<Outage> outages = new ArrayList<>();
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes");
                 ClusterProbe probe = new ClusterProbe(cluster.controller())) {
-            cluster.generator(Subject.QUORATE).fill();
+            cluster.generator().fill();
             LeaderKiller killer = new LeaderKiller(cluster, probe);
             try (SteadyLoad load = new SteadyLoad(cluster, WRITES)) {
                 for (int i = 0; i < kills; i++) {
@@ -42,16 +38,8 @@ public final class FailoverBenchmark {
                     outages.add(outage);
                 }
             }
-            check(cluster.generator(Subject.QUORATE));
+            cluster.generator().verify("Quorate");
         }
         return outages;
-    }
-
-    /** Verifies the acknowledged writes. */
-    public static void check(LoadGenerator clients) {
-        ReadBackResult result = clients.readBack();
-        if (result.lost() > 0) {
-            throw new LostWriteException(result.text());
-        }
     }
 }

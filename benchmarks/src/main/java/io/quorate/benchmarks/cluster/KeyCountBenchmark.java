@@ -6,8 +6,6 @@ import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.ResourceUsage;
-import io.quorate.benchmarks.stores.StoreKind;
-import io.quorate.benchmarks.stores.Subject;
 import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -27,10 +25,10 @@ public final class KeyCountBenchmark {
      * @param flags additional flags for {@code quorate up}
      */
     public static KeyCountResult measure(Workspace workspace, Consumer<String> events, String... flags) {
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES, flags);
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, flags);
                 ClusterProbe probe = new ClusterProbe(cluster.controller())) {
             long startNanos = System.nanoTime();
-            cluster.generator(Subject.QUORATE).fill(FILL);
+            cluster.generator().fill(FILL);
             double fillSeconds = (System.nanoTime() - startNanos) / 1e9;
             events.accept("%,d keys written in %.1f s".formatted(workspace.keys(), fillSeconds));
             LoadResult writes = load(cluster, WRITES, events);
@@ -38,20 +36,20 @@ public final class KeyCountBenchmark {
             ResourceUsage usage = new ResourceUsage(cluster.processes());
             long memoryBytes = usage.memoryBytes();
             usage.awaitIdle();
-            long diskBytes = DiskUsage.bytes(cluster.data(), "");
+            long diskBytes = DiskUsage.bytes(cluster.data());
             Outage outage = new LeaderKiller(cluster, probe).killLeader(0);
             events.accept(outage.text());
             cluster.restart();
             double startSeconds = cluster.startTime().toMillis() / 1e3;
             events.accept("cluster restarted in %.1f s".formatted(startSeconds));
-            FailoverBenchmark.check(cluster.generator(Subject.QUORATE));
+            cluster.generator().verify("Quorate");
             return new KeyCountResult(
                     workspace.keys(), fillSeconds, writes, reads, memoryBytes, diskBytes, outage, startSeconds);
         }
     }
 
     private static LoadResult load(QuorateStore cluster, Load load, Consumer<String> events) {
-        LoadResult result = cluster.generator(Subject.QUORATE).run(load, TIMING, MeasurementListener.NONE);
+        LoadResult result = cluster.generator().run(load, TIMING, MeasurementListener.NONE);
         events.accept(result.text());
         return result;
     }

@@ -7,8 +7,6 @@ import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.SummaryRow;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.StoreKind;
-import io.quorate.benchmarks.stores.Subject;
 import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,9 +21,6 @@ public final class MaintenanceBenchmark {
     private static final Load FILL = Load.parse("put:64x16");
     private static final Duration BASELINE = Duration.ofSeconds(15);
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
-    private static final double MIN_MEGABYTES_PER_SECOND = 50;
-    private static final double MAX_SLOWDOWN = 1.5;
-    private static final double MAX_RESTORE_SECONDS = 300;
 
     private final LoadGenerator clients;
     private final double perSecond;
@@ -45,10 +40,10 @@ public final class MaintenanceBenchmark {
      * @param events receives progress messages
      */
     public static List<SummaryRow> measure(Workspace workspace, double perSecond, Consumer<String> events) {
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes");
                 ClusterProbe probe = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
-            cluster.generator(Subject.QUORATE).fill();
+            cluster.generator().fill();
             ClusterStatus before = probe.await("healthy", TIMEOUT, now -> now.isHealthy(WORKERS));
             MaintenanceBenchmark benchmark =
                     new MaintenanceBenchmark(cluster.viaFirstWorkers(WORKERS - 1), perSecond, events);
@@ -67,7 +62,7 @@ public final class MaintenanceBenchmark {
                         TIMEOUT,
                         now -> now.worker(DRAINED).orElseThrow().replicas() == 0);
             });
-            FailoverBenchmark.check(benchmark.clients);
+            benchmark.clients.verify("Quorate");
             return benchmark.summaryRows;
         }
     }
@@ -75,20 +70,19 @@ public final class MaintenanceBenchmark {
     /** Backs up the workspace's keys and measures their restore into a new cluster. */
     public static SummaryRow restore(Workspace workspace, Consumer<String> events) {
         events.accept("Backing up %,d keys…".formatted(workspace.keys()));
-        QuorateStore source = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        QuorateStore source = new QuorateStore(workspace, WORKERS, "--processes");
         try (source) {
-            source.generator(Subject.QUORATE).fill(FILL);
+            source.generator().fill(FILL);
             source.run(TIMEOUT, "backup", "start", target(workspace));
             source.run(TIMEOUT, "backup", "stop");
         }
         events.accept("Restoring…");
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES)) {
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes")) {
             long startNanos = System.nanoTime();
             cluster.run(TIMEOUT, "restore", target(workspace));
             double seconds = (System.nanoTime() - startNanos) / 1e9;
-            FailoverBenchmark.check(source.through(cluster));
-            return SummaryRow.atMost(
-                    "Restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s", MAX_RESTORE_SECONDS);
+            source.through(cluster).verify("Quorate");
+            return new SummaryRow("Restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s");
         }
     }
 
@@ -106,15 +100,11 @@ public final class MaintenanceBenchmark {
                 listener -> clients.run(WRITES, new Timing(Duration.ZERO, TIMEOUT, perSecond), listener),
                 work);
         events.accept(transfer.during().text());
-        summaryRows.add(SummaryRow.atLeast(
-                "Speed of the %s of %.0f MiB".formatted(name, mebibytes),
-                transfer.megabytesPerSecond(),
-                "%.0f MB/s",
-                MIN_MEGABYTES_PER_SECOND));
-        summaryRows.add(SummaryRow.atMost(
+        summaryRows.add(new SummaryRow(
+                "Speed of the %s of %.0f MiB".formatted(name, mebibytes), transfer.megabytesPerSecond(), "%.0f MB/s"));
+        summaryRows.add(new SummaryRow(
                 "p99 write latency during the " + name + ", relative to the baseline",
                 transfer.slowdown(),
-                "%.2f times",
-                MAX_SLOWDOWN));
+                "%.2f times"));
     }
 }

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.StoreKind;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterControl;
@@ -27,7 +26,7 @@ public final class QuorateFaultTarget implements FaultTarget {
 
     /** Starts the cluster. */
     public QuorateFaultTarget(Workspace workspace) {
-        cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        cluster = new QuorateStore(workspace, WORKERS, "--processes");
         probe = new ClusterProbe(cluster.controller());
         control = new ClusterControl(new ClusterDirectory(cluster.data()));
     }

@@ -6,8 +6,6 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.StoreKind;
-import io.quorate.benchmarks.stores.Subject;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.CommandFailedException;
@@ -39,10 +37,10 @@ public final class RereplicationBenchmark {
      * @param events receives progress messages
      */
     public static TransferResult measure(Workspace workspace, Consumer<String> events) {
-        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, "--processes");
                 ClusterProbe probe = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
-            cluster.generator(Subject.QUORATE).fill();
+            cluster.generator().fill();
             ClusterStatus before = probe.await("healthy", HEALTHY_TIMEOUT, now -> now.isHealthy(WORKERS));
             events.accept("Measuring baseline writes…");
             LoadGenerator clients = cluster.viaFirstWorkers(SURVIVORS);
@@ -56,7 +54,7 @@ public final class RereplicationBenchmark {
                     baseline,
                     listener -> clients.run(WRITES, new Timing(Duration.ZERO, HEALTHY_TIMEOUT, 0), listener),
                     () -> probe.await("healthy again", HEALTHY_TIMEOUT, now -> now.isHealthy(SURVIVORS)));
-            FailoverBenchmark.check(clients);
+            clients.verify("Quorate");
             return transfer;
         }
     }

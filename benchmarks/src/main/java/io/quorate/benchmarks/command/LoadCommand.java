@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.command;
 
+import io.quorate.benchmarks.load.Action;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
@@ -8,7 +9,6 @@ import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.ReadBackResult;
 import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.load.Timing;
-import io.quorate.benchmarks.load.WorkloadType;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.Wait;
 import io.quorate.cli.ExitCode;
@@ -54,16 +54,15 @@ public final class LoadCommand implements Callable<Integer> {
 
     @Option(
             names = "--protocol",
-            paramLabel = "redis|http|client",
-            description =
-                    "How requests are sent to Quorate: the Redis protocol, HTTP, or the Java client. Default: redis.")
+            paramLabel = "redis|http",
+            description = "How requests are sent to Quorate: the Redis protocol or HTTP. Default: redis.")
     private Protocol protocol = Protocol.redis;
 
     @Option(
             names = "--at",
             paramLabel = "HOST:PORT,…",
             split = ",",
-            description = "The addresses of the store, used round-robin. With '--protocol client', give HTTP ports.")
+            description = "The addresses of the store, used round-robin.")
     private List<String> at = new ArrayList<>();
 
     @Option(
@@ -79,7 +78,7 @@ public final class LoadCommand implements Callable<Integer> {
             paramLabel = "KIND:CONNECTIONSxDEPTH",
             split = ",",
             required = true,
-            description = "The workloads to run in order: put, get, or ycsb-a to ycsb-f, each with its number"
+            description = "The workloads to run in order: put or get, each with its number"
                     + " of connections and pipeline depth.")
     private List<String> loads = new ArrayList<>();
 
@@ -134,7 +133,7 @@ public final class LoadCommand implements Callable<Integer> {
         for (Load load : workloads) {
             LoadResult result = generator.run(load, timing, MeasurementListener.NONE);
             output.print(result.text(), result);
-            writes |= load.kind().writes();
+            writes |= load.kind() == Action.PUT;
         }
         return writes ? readBack(generator) : ExitCode.OK;
     }
@@ -154,15 +153,6 @@ public final class LoadCommand implements Callable<Integer> {
             throw usageError("--seconds must be positive and at most 86400, --warm-up between 0 and 3600, and --rate at"
                     + " least 0.");
         }
-        List<Load> workloads = parsed();
-        boolean isRedis = target == Target.redis || (target == Target.quorate && protocol == Protocol.redis);
-        if (isRedis && workloads.stream().anyMatch(load -> load.kind() == WorkloadType.YCSB_E)) {
-            throw usageError("The Redis protocol has no range scans: ycsb-e requires --protocol http or client.");
-        }
-        return workloads;
-    }
-
-    private List<Load> parsed() {
         try {
             return loads.stream().map(Load::parse).toList();
         } catch (IllegalArgumentException invalid) {
@@ -172,14 +162,6 @@ public final class LoadCommand implements Callable<Integer> {
 
     private LoadGenerator generator() {
         Content content = new Content(valueBytes);
-        if (target == Target.quorate && protocol == Protocol.client) {
-            return LoadGenerator.throughClient(
-                    addresses().stream()
-                            .map(address -> "http://" + text(address))
-                            .toList(),
-                    content,
-                    keys);
-        }
         return LoadGenerator.over(
                 routing(), target.codecFactory(protocol, content, noWait ? Wait.NOTHING : Wait.REPLICA), keys);
     }
@@ -208,10 +190,6 @@ public final class LoadCommand implements Callable<Integer> {
             throw usageError("Invalid address '" + text + "': expected HOST:PORT.");
         }
         return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)) & 0xFFFF);
-    }
-
-    private static String text(InetSocketAddress address) {
-        return address.getHostString() + ":" + address.getPort();
     }
 
     private static Duration duration(double inSeconds) {

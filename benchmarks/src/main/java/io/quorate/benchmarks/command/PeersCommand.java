@@ -1,58 +1,51 @@
 package io.quorate.benchmarks.command;
 
-import io.quorate.benchmarks.report.Comparison;
-import io.quorate.benchmarks.report.FirstMinute;
-import io.quorate.benchmarks.report.MarkdownReport;
-import io.quorate.benchmarks.report.Measurement;
-import io.quorate.benchmarks.report.ReportFile;
-import io.quorate.benchmarks.report.RunDescription;
-import io.quorate.benchmarks.report.Series;
-import io.quorate.benchmarks.stores.InterleavedRounds;
+import io.quorate.benchmarks.report.PeersReport;
 import io.quorate.benchmarks.stores.Machine;
-import io.quorate.benchmarks.stores.Stores;
-import io.quorate.benchmarks.stores.Subject;
+import io.quorate.benchmarks.stores.PeersBenchmark;
+import io.quorate.benchmarks.stores.PeersWorkload;
+import io.quorate.benchmarks.stores.Reference;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.ExitCode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate bench peers}: compares Quorate with etcd and Redis. */
+/** {@code quorate bench peers}: compares Quorate with other stores, or with other builds. */
 @Command(
         name = "peers",
+        aliases = "redis",
         mixinStandardHelpOptions = true,
         description = {
-            "Starts Quorate, etcd and Redis, puts the same load on each in turn, and reports the ratios.",
-            "This takes about 15 minutes and needs an otherwise idle machine."
+            "Puts the same loads on Quorate, on Valkey or Redis and on etcd in turn, and reports the ratios.",
+            "This needs an otherwise idle machine. BullMQ needs Node.js and npm."
         })
 public final class PeersCommand extends ClusterCommand {
+    private static final int VALUE_BYTES = 100;
+    private static final int SHORT_COUNT = 5_000;
+
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "The number of rounds. Default: 3.")
     private int rounds;
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
-            defaultValue = "7",
-            description = "Seconds to measure each workload in each round. Default: 7.")
+            defaultValue = "3",
+            description = "Seconds to measure each workload in each round. Default: 3.")
     private int seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
-            defaultValue = "60",
-            description = "Seconds of writes to Quorate between its startup and the first round. Default: 60.")
+            defaultValue = "10",
+            description = "Seconds for which each build runs each workload before the first round. After its startup,"
+                    + " it also receives writes for twice as long. Default: 10.")
     private int warmUp;
 
     @Option(
@@ -63,112 +56,85 @@ public final class PeersCommand extends ClusterCommand {
     private int keys;
 
     @Option(
-            names = "--value-bytes",
+            names = "--elements",
             paramLabel = "N",
-            defaultValue = "100",
-            description = "The size of each value. Default: 100.")
-    private int valueBytes;
+            defaultValue = "1000000",
+            description = "The size of a large collection. Default: 1000000.")
+    private int elements;
+
+    @Option(names = "--short", description = "Only checks that the workloads run. Overrides the counts and durations.")
+    private boolean shortRun;
 
     @Option(
             names = "--only",
             paramLabel = "NAME,…",
             split = ",",
-            description = "The configurations to measure, from ${COMPLETION-CANDIDATES}. Default: all.")
-    private Set<Subject> only = EnumSet.allOf(Subject.class);
+            description = "The workloads to run, from ${COMPLETION-CANDIDATES}. Default: all.")
+    private List<PeersWorkload> only = new ArrayList<>();
 
     @Option(
-            names = "--load",
-            paramLabel = "LOAD,…",
+            names = "--with",
+            paramLabel = "NAME,…",
             split = ",",
-            description =
-                    "The workloads to run, from put:64, put:512, get:64, put:64x16, get:64x16, put:16. Default: all.")
-    private List<String> loads = new ArrayList<>();
+            description = "What to compare with, from ${COMPLETION-CANDIDATES}. Default: all, or none with --baseline.")
+    private List<Reference> references = new ArrayList<>();
 
     @Option(
-            names = "--report",
-            paramLabel = "FILE",
-            description = "A Markdown file to write the results to. Default: standard output.")
-    private @Nullable Path reportFile;
+            names = "--baseline",
+            paramLabel = "DIR",
+            description = "An earlier build to compare with: a directory that contains bin/quorate. May be repeated.")
+    private List<Path> baselines = new ArrayList<>();
 
     @Override
     public Integer call() {
-        // Multi-process clusters run separately, because idle stores still use CPU and memory.
-        Map<Boolean, List<Series>> series = series().stream()
-                .collect(Collectors.partitioningBy(one -> one.subject().store().isMultiProcess()));
-        int slices = Math.ceilDiv(warmUp, FirstMinute.SLICE_SECONDS);
-        try (Workspace workspace = workspace(keys, valueBytes);
-                Stores stores = new Stores(workspace, slices, this::progress)) {
-            List<Measurement> measurements = new ArrayList<>();
-            for (List<Series> together : series.values()) {
-                stores.replace(together.stream()
-                        .map(one -> one.subject().store())
-                        .distinct()
-                        .toList());
-                measurements.addAll(
-                        new InterleavedRounds(stores, this::print).run(together, rounds, Duration.ofSeconds(seconds)));
-            }
-            report(new MarkdownReport(
-                    description(workspace.directory(), stores.versions()),
-                    measurements,
-                    stores.firstMinutes(),
-                    stores.commandLine()));
+        if (shortRun) {
+            rounds = 1;
+            seconds = 1;
+            warmUp = 1;
+            keys = SHORT_COUNT;
+            elements = SHORT_COUNT;
+        }
+        if (rounds < 1 || seconds < 1 || warmUp < 1 || elements < 1 || keys < 1) {
+            throw usageError("--rounds, --seconds, --warm-up, --elements and --keys must be at least 1.");
+        }
+        PeersBenchmark.Plan plan = new PeersBenchmark.Plan(
+                baselines.stream().map(this::launcher).toList(),
+                references.isEmpty() && baselines.isEmpty() ? EnumSet.allOf(Reference.class) : Set.copyOf(references),
+                rounds,
+                Duration.ofSeconds(seconds),
+                Duration.ofSeconds(warmUp),
+                elements);
+        List<PeersReport.Sample> samples = new ArrayList<>();
+        try (Workspace workspace = workspace(keys, VALUE_BYTES)) {
+            PeersBenchmark benchmark = new PeersBenchmark(workspace, plan, this::progress, sample -> {
+                output.print(sample.text(), sample);
+                samples.add(sample);
+            });
+            List<String> versions =
+                    benchmark.run(only.isEmpty() ? EnumSet.allOf(PeersWorkload.class) : EnumSet.copyOf(only));
+            output.event("report", new PeersReport(description(workspace.directory(), versions), samples).text());
             return ExitCode.OK;
         }
     }
 
-    private List<Series> series() {
-        if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 10_000 || valueBytes < Content.STAMP_BYTES) {
-            throw usageError("--rounds, --seconds and --warm-up must be at least 1, --keys at least 10000, and"
-                    + " --value-bytes at least " + Content.STAMP_BYTES + ".");
+    private Path launcher(Path baseline) {
+        Path launcher = baseline.toAbsolutePath().resolve("bin/quorate");
+        if (!Files.isExecutable(launcher)) {
+            throw usageError(
+                    "--baseline must be a directory that contains bin/quorate, but " + baseline + " does not.");
         }
-        List<Series> series = Comparison.series(one -> only.contains(one.subject())
-                && (loads.isEmpty() || loads.contains(one.load().toString())));
-        if (series.isEmpty()) {
-            throw usageError("--only and --load leave nothing to compare: try --only quorate,redis.");
-        }
-        return series;
+        return launcher;
     }
 
-    private void print(Measurement one) {
-        output.print(
-                "%d  %-42s %s   %.0f µs CPU"
-                        .formatted(
-                                one.round(),
-                                one.series().subject().title(),
-                                one.result().text(),
-                                one.cpuMicros()),
-                one);
-    }
-
-    private RunDescription description(Path directory, List<String> versions) {
-        String command = "./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --value-bytes %d"
-                        .formatted(rounds, seconds, warmUp, keys, valueBytes)
-                + optionText("--only", only.size() == Subject.values().length ? List.of() : only)
-                + optionText("--load", loads);
-        return new RunDescription(
-                LocalDate.now(ZoneOffset.UTC),
-                Machine.text(directory),
-                versions,
-                command,
-                rounds,
-                seconds,
-                keys,
-                valueBytes);
-    }
-
-    static String optionText(String option, Collection<?> values) {
-        return values.isEmpty()
-                ? ""
-                : " " + option + " " + values.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
-    private void report(MarkdownReport report) {
-        Path file = reportFile;
-        if (file == null) {
-            output.event("report", report.text());
-        } else {
-            new ReportFile(file).write(report);
-            output.event("report", "Wrote the results to " + file + ".");
-        }
+    private String description(Path directory, List<String> versions) {
+        return "Measured with `./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --elements %d`.\n\n- Machine: %s\n- %s"
+                .formatted(
+                        rounds,
+                        seconds,
+                        warmUp,
+                        keys,
+                        elements,
+                        Machine.text(directory),
+                        String.join("\n- ", versions));
     }
 }

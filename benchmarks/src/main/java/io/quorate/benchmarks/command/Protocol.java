@@ -3,8 +3,7 @@ package io.quorate.benchmarks.command;
 /** The values of {@code --protocol}. */
 enum Protocol {
     redis,
-    http,
-    client;
+    http;
 
     /** Returns the offset from a worker's HTTP port to its port for this protocol. */
     int portOffset() {

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.cluster.DiskUsage;
-import io.quorate.benchmarks.cluster.FailoverBenchmark;
 import io.quorate.benchmarks.load.Load;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.LoadResult;
@@ -9,8 +8,6 @@ import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.ResourceUsage;
-import io.quorate.benchmarks.stores.StoreKind;
-import io.quorate.benchmarks.stores.Subject;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.ExitCode;
 import java.time.Duration;
@@ -50,9 +47,9 @@ public final class SteadyCommand extends ClusterCommand {
             throw usageError("--minutes must be at least 1, and --fill-mib between 1 and " + MAX_FILL_MEBI + ".");
         }
         try (Workspace workspace = workspace(fillMebi * ((1 << 20) / VALUE_BYTES), VALUE_BYTES);
-                QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.QUORATE)) {
+                QuorateStore cluster = new QuorateStore(workspace, WORKERS)) {
             progress("Writing %,d keys…".formatted(workspace.keys()));
-            LoadGenerator clients = cluster.generator(Subject.QUORATE);
+            LoadGenerator clients = cluster.generator();
             clients.fill();
             progress("Waiting for compactions to finish…");
             new ResourceUsage(cluster.processes()).awaitIdle(MAX_COMPACTION_WAIT);
@@ -63,8 +60,8 @@ public final class SteadyCommand extends ClusterCommand {
                     output.print("%2d  %s   %,d MiB".formatted(minute, result.text(), memoryMebi), result);
                 }
             }
-            progress("%,d MiB on disk".formatted(DiskUsage.bytes(cluster.data(), "") >> 20));
-            FailoverBenchmark.check(clients);
+            progress("%,d MiB on disk".formatted(DiskUsage.bytes(cluster.data()) >> 20));
+            clients.verify("Quorate");
         }
         return ExitCode.OK;
     }

@@ -1,12 +1,15 @@
 package io.quorate.benchmarks.load;
 
-/** The operation types of a workload. */
-enum Action {
+import java.util.Locale;
+
+/** What the requests of a load do. */
+public enum Action {
     GET,
-    PUT,
-    /** Writes a new key. */
-    INSERT,
-    SCAN,
-    /** A read-modify-write, counted as one operation. */
-    READ_THEN_WRITE
+    PUT;
+
+    /** The name on the command line. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -32,11 +32,10 @@ final class FillWorkload implements Workload {
     }
 
     @Override
-    public boolean done(Request request) {
+    public void done(Request request) {
         tracker.acknowledged(request);
         left--;
         rejections = 0;
-        return false;
     }
 
     @Override

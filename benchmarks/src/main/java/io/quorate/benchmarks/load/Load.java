@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.load;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,14 +11,14 @@ import java.util.regex.Pattern;
  * @param connections 1 to {@link #MAX_CONNECTIONS}
  * @param depth 1 to {@link #MAX_DEPTH}
  */
-public record Load(WorkloadType kind, int connections, int depth) {
+public record Load(Action kind, int connections, int depth) {
     /** The connection limit of a worker. */
     public static final int MAX_CONNECTIONS = 10_000;
 
     /** The number of commands that a worker queues per connection. */
     public static final int MAX_DEPTH = 1_024;
 
-    private static final Pattern SYNTAX = Pattern.compile("([a-z-]+):(\\d{1,5})(?:x(\\d{1,5}))?");
+    private static final Pattern SYNTAX = Pattern.compile("(put|get):(\\d{1,5})(?:x(\\d{1,5}))?");
 
     public Load {
         if (connections < 1 || connections > MAX_CONNECTIONS || depth < 1 || depth > MAX_DEPTH) {
@@ -35,22 +36,15 @@ public record Load(WorkloadType kind, int connections, int depth) {
         Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("Invalid workload '" + text
-                    + "': expected KIND:CONNECTIONS or KIND:CONNECTIONSxDEPTH, such as put:64x16.");
+                    + "': expected KIND:CONNECTIONS or KIND:CONNECTIONSxDEPTH, such as put:64x16 or get:64.");
         }
-        WorkloadType kind = WorkloadType.named(matcher.group(1))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "Unknown workload '" + matcher.group(1) + "'. Valid workloads: " + WorkloadType.names() + "."));
+        Action kind = Action.valueOf(matcher.group(1).toUpperCase(Locale.ROOT));
         String depth = matcher.group(3);
         return new Load(kind, Integer.parseInt(matcher.group(2)), depth == null ? 1 : Integer.parseInt(depth));
     }
 
-    /** Returns the maximum number of requests in flight. */
-    int inFlight() {
-        return connections * depth;
-    }
-
     @Override
     public String toString() {
-        return kind.cliName() + ":" + connections + (depth == 1 ? "" : "x" + depth);
+        return kind + ":" + connections + (depth == 1 ? "" : "x" + depth);
     }
 }

@@ -27,7 +27,6 @@ final class LoadConnection implements ResponseListener {
     private final ByteBuffer out;
     private final @Nullable Request[] inFlight;
     private final Deque<Request> free = new ArrayDeque<>();
-    private final Deque<Request> followUps = new ArrayDeque<>();
     private long written;
     private int outstanding;
 
@@ -48,8 +47,7 @@ final class LoadConnection implements ResponseListener {
         int slots = Integer.highestOneBit(load.depth() * 8 - 1);
         this.codec = codecFactory.create(slots);
         this.inFlight = new Request[slots];
-        int keys = load.kind() == WorkloadType.YCSB_E ? RequestGenerator.MAX_SCANNED : 1;
-        this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * codec.responseBytes(keys)));
+        this.in = ByteBuffer.allocateDirect(Math.max(MIN_BUFFER_BYTES, 2 * codec.responseBytes()));
         int requests = Math.min(load.depth(), Math.max(1, MIN_BUFFER_BYTES / codec.requestBytes()));
         this.out = ByteBuffer.allocateDirect(requests * codec.requestBytes() + CONTROL_BYTES);
         for (int i = 0; i < load.depth(); i++) {
@@ -60,7 +58,7 @@ final class LoadConnection implements ResponseListener {
 
     /** Returns the number of outstanding requests. */
     int outstanding() {
-        return outstanding + followUps.size();
+        return outstanding;
     }
 
     /**
@@ -90,10 +88,6 @@ final class LoadConnection implements ResponseListener {
     }
 
     private @Nullable Request nextRequest() {
-        Request second = followUps.poll();
-        if (second != null) {
-            return second;
-        }
         Request request = free.poll();
         if (request != null && !workload.next(number, request)) {
             free.push(request);
@@ -105,9 +99,8 @@ final class LoadConnection implements ResponseListener {
     private void write(Request request) {
         request.found = Content.NO_STAMP;
         switch (request.action) {
-            case GET, READ_THEN_WRITE -> codec.get(out, request.key);
-            case PUT, INSERT -> codec.put(out, request.key, request.stamp);
-            case SCAN -> codec.scan(out, request.key, request.count);
+            case GET -> codec.get(out, request.key);
+            case PUT -> codec.put(out, request.key, request.stamp);
         }
     }
 
@@ -157,11 +150,8 @@ final class LoadConnection implements ResponseListener {
     public void done(long request, long stamp) {
         Request completed = take(request);
         completed.found = stamp;
-        if (workload.done(completed)) {
-            followUps.add(completed);
-        } else {
-            free.push(completed);
-        }
+        workload.done(completed);
+        free.push(completed);
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.quorate.benchmarks.load;
 
-import io.quorate.benchmarks.wire.Content;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Generates load on one store and tracks the acknowledged writes. Every run terminates: an unreachable or unresponsive
@@ -12,46 +10,35 @@ public final class LoadGenerator {
     private static final Duration GRACE = Duration.ofSeconds(30);
     private static final Duration FILL_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration FILL_TIMEOUT_PER_KEY = Duration.ofNanos(500_000);
-    private static final Load FILL = new Load(WorkloadType.PUT, 256, 1);
-    private static final Load READ_BACK = new Load(WorkloadType.GET, 64, 1);
+    private static final Load FILL = new Load(Action.PUT, 256, 1);
+    private static final Load READ_BACK = new Load(Action.GET, 64, 1);
 
-    private final Driver driver;
-    private final Routing routing;
+    private final SocketDriver driver;
     private final WriteTracker tracker;
     private long seed;
 
-    private LoadGenerator(Driver driver, Routing routing, WriteTracker tracker) {
+    private LoadGenerator(SocketDriver driver, WriteTracker tracker) {
         this.driver = driver;
-        this.routing = routing;
         this.tracker = tracker;
     }
 
-    private static WriteTracker newTracker(int keys) {
-        return new WriteTracker(keys, System.currentTimeMillis());
-    }
-
-    /** A generator that writes to sockets. */
     public static LoadGenerator over(Routing routing, CodecFactory codecFactory, int keys) {
-        return new LoadGenerator(new SocketDriver(routing, codecFactory), routing, newTracker(keys));
-    }
-
-    /** Returns a generator that uses the Java client, which routes to the leaders itself. */
-    public static LoadGenerator throughClient(List<String> addresses, Content content, int keys) {
-        return new LoadGenerator(new ClientDriver(addresses, content), Routing.any(List.of()), newTracker(keys));
+        return new LoadGenerator(
+                new SocketDriver(routing, codecFactory), new WriteTracker(keys, System.currentTimeMillis()));
     }
 
     /** Returns a generator with another routing or protocol that shares this one's keys and acknowledged writes. */
     public LoadGenerator withRouting(Routing otherRouting, CodecFactory codecFactory) {
-        return new LoadGenerator(new SocketDriver(otherRouting, codecFactory), otherRouting, tracker);
+        return new LoadGenerator(new SocketDriver(otherRouting, codecFactory), tracker);
     }
 
     /** Returns a generator for the same servers that tracks its own writes, such as those to another database. */
     public LoadGenerator withOwnKeys(CodecFactory codecFactory, int keys) {
-        return over(routing, codecFactory, keys);
+        return over(routing(), codecFactory, keys);
     }
 
     public Routing routing() {
-        return routing;
+        return driver.routing();
     }
 
     /** Writes every key once. */
@@ -69,10 +56,17 @@ public final class LoadGenerator {
 
     /** Puts the load on the store and measures it. */
     public LoadResult run(Load load, Timing timing, MeasurementListener listener) {
-        RequestGenerator requests = new RequestGenerator(load.kind(), routing, tracker, ++seed);
-        TimedLoad workload = new TimedLoad(load, requests, tracker, timing, listener);
+        TimedLoad workload = new TimedLoad(load, routing(), ++seed, tracker, timing, listener);
         driver.run(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
         return workload.result();
+    }
+
+    /** Throws {@link LostWriteException} if {@link #readBack} misses an acknowledged write. */
+    public void verify(String store) {
+        ReadBackResult result = readBack();
+        if (result.lost() > 0) {
+            throw new LostWriteException(store + ": " + result.text());
+        }
     }
 
     /** Verifies a sample of the acknowledged writes. */

@@ -48,7 +48,7 @@ final class ReadBack implements Workload {
     }
 
     @Override
-    public boolean done(Request request) {
+    public void done(Request request) {
         left--;
         long oldest = tracker.oldest(request.key);
         if (request.found < oldest) {
@@ -63,7 +63,6 @@ final class ReadBack implements Workload {
                                         : "write " + Long.toHexString(request.found)));
             }
         }
-        return false;
     }
 
     @Override

@@ -7,9 +7,6 @@ final class Request {
     Action action = Action.GET;
     int key;
 
-    /** The number of keys to scan. */
-    int count;
-
     /** The sequence number of the write. */
     long stamp;
 

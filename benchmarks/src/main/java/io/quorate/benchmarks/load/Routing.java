@@ -26,11 +26,6 @@ public record Routing(List<Group> groups) {
                 addresses.stream().map(address -> new Group(address, List.of())).toList());
     }
 
-    /** Returns the keys of a connection; empty means all keys. */
-    List<Integer> keys(int connection) {
-        return groups.isEmpty() ? List.of() : group(connection).keys();
-    }
-
     Group group(int connection) {
         return groups.get(connection % groups.size());
     }

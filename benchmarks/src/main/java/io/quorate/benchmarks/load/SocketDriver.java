@@ -16,14 +16,14 @@ import java.util.List;
  * Drives all connections from one thread, because the load generator shares the machine with the servers and must use
  * little CPU.
  */
-record SocketDriver(Routing routing, CodecFactory codecFactory) implements Driver {
+record SocketDriver(Routing routing, CodecFactory codecFactory) {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final long CONNECT_ALL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long SELECT_MILLIS = 100;
     private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
-    @Override
-    public void run(Workload workload, Load concurrency, Duration timeout) {
+    /** Sends requests until the workload is finished and all responses have arrived. */
+    void run(Workload workload, Load concurrency, Duration timeout) {
         List<LoadConnection> connections = new ArrayList<>();
         try (Selector selector = Selector.open()) {
             try {

@@ -1,6 +1,9 @@
 package io.quorate.benchmarks.load;
 
 import io.quorate.benchmarks.wire.Content;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
 import org.HdrHistogram.Histogram;
 
 /** A workload that runs for a fixed time after a warm-up. */
@@ -10,7 +13,8 @@ final class TimedLoad implements Workload {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Load load;
-    private final RequestGenerator requests;
+    private final Routing routing;
+    private final RandomGenerator random;
     private final WriteTracker tracker;
     private final Timing timing;
     private final MeasurementListener listener;
@@ -27,10 +31,12 @@ final class TimedLoad implements Workload {
     private long unsent;
     private String firstError = "";
 
-    TimedLoad(Load load, RequestGenerator requests, WriteTracker tracker, Timing timing, MeasurementListener listener) {
+    TimedLoad(
+            Load load, Routing routing, long seed, WriteTracker tracker, Timing timing, MeasurementListener listener) {
         long now = System.nanoTime();
         this.load = load;
-        this.requests = requests;
+        this.routing = routing;
+        this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         this.tracker = tracker;
         this.timing = timing;
         this.schedule = new RequestSchedule(timing.perSecond(), now);
@@ -61,8 +67,10 @@ final class TimedLoad implements Workload {
             return false;
         }
         request.startNanos = schedule.take(now);
-        requests.draw(connection, request);
-        if (request.action == Action.PUT || request.action == Action.INSERT) {
+        List<Integer> own = routing.group(connection).keys();
+        request.action = load.kind();
+        request.key = own.isEmpty() ? random.nextInt(tracker.keys()) : own.get(random.nextInt(own.size()));
+        if (request.action == Action.PUT) {
             tracker.started(request);
         }
         return true;
@@ -83,13 +91,8 @@ final class TimedLoad implements Workload {
     }
 
     @Override
-    public boolean done(Request request) {
-        if (request.action == Action.READ_THEN_WRITE) {
-            request.action = Action.PUT;
-            tracker.started(request);
-            return true;
-        }
-        if (request.action == Action.PUT || request.action == Action.INSERT) {
+    public void done(Request request) {
+        if (request.action == Action.PUT) {
             tracker.acknowledged(request);
         }
         long now = System.nanoTime();
@@ -101,7 +104,6 @@ final class TimedLoad implements Workload {
             operations++;
             missing += request.action == Action.GET && request.found == Content.NO_STAMP ? 1 : 0;
         }
-        return false;
     }
 
     @Override

@@ -9,12 +9,8 @@ interface Workload {
      */
     boolean next(int connection, Request request);
 
-    /**
-     * Handles a completed request; {@link Request#found} holds the result of a read.
-     *
-     * @return whether the request was turned into a follow-up request that must be sent
-     */
-    boolean done(Request request);
+    /** Handles a completed request; {@link Request#found} holds the result of a read. */
+    void done(Request request);
 
     /** Handles a request that failed or has an unknown outcome. */
     void failed(Request request, String error);

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.load;
 
-import java.util.Arrays;
 
 /**
  * Tracks acknowledged writes so that they can be verified later. Not thread-safe.
@@ -14,13 +13,13 @@ final class WriteTracker {
     private static final int STAMPS_PER_MILLI_BITS = 20;
 
     private long last;
-    private int[] open;
-    private long[] generations;
-    private long[] oldest;
-    private int keys;
+    private final int[] open;
+    private final long[] generations;
+    private final long[] oldest;
+    private final int keys;
 
     /**
-     * @param keys the initial number of keys
+     * @param keys the number of keys
      * @param nowMillis the wall-clock time, which makes stamps greater than those left by an earlier run
      */
     WriteTracker(int keys, long nowMillis) {
@@ -33,17 +32,6 @@ final class WriteTracker {
 
     int keys() {
         return keys;
-    }
-
-    /** Adds a key. */
-    int insert() {
-        if (keys == open.length) {
-            int more = keys + keys / 2 + 1;
-            open = Arrays.copyOf(open, more);
-            generations = Arrays.copyOf(generations, more);
-            oldest = Arrays.copyOf(oldest, more);
-        }
-        return keys++;
     }
 
     /** Records the start of a write and assigns its stamp. */

@@ -1,4 +1,4 @@
-/** The load generator: workloads, drivers, latency measurement, and verification of acknowledged writes. */
+/** The load generator: workloads, connections, latency measurement, and verification of acknowledged writes. */
 @NullMarked
 package io.quorate.benchmarks.load;
 

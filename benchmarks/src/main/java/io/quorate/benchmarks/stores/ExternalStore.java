@@ -6,10 +6,6 @@ import java.util.List;
 
 /** A running etcd or Redis cluster, which has only one access path. */
 record ExternalStore(String version, List<ServerProcess> servers, LoadGenerator generator) implements Store {
-    @Override
-    public LoadGenerator generator(Subject subject) {
-        return generator;
-    }
 
     @Override
     public InetSocketAddress address(int server) {

@@ -11,7 +11,6 @@ public final class ProcessStats {
     private static final long MICROS_PER_TICK = 10_000;
 
     private static final int USER_TIME = 11;
-    private static final int CHILDREN_TIME = 13;
     private static final int TIMES_END = 15;
     private static final long KIBI = 1_024;
 
@@ -19,19 +18,14 @@ public final class ProcessStats {
 
     /** Returns the CPU microseconds of the process and its exited children, or 0 if it has exited. */
     public static long cpuMicros(long pid) {
-        return cpuMicros(text(pid, "stat"), USER_TIME);
-    }
-
-    /** Returns the CPU microseconds of this process's exited children. */
-    static long exitedChildrenMicros() {
-        return cpuMicros(text(ProcessHandle.current().pid(), "stat"), CHILDREN_TIME);
+        return cpuMicros(text(pid, "stat"));
     }
 
     /** Parses {@code /proc/PID/stat}. Its second field is a name in parentheses that may contain any character. */
-    static long cpuMicros(String stat, int from) {
+    static long cpuMicros(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
         long ticks = 0;
-        for (int i = from; i < TIMES_END && i < fields.length; i++) {
+        for (int i = USER_TIME; i < TIMES_END && i < fields.length; i++) {
             ticks += Long.parseLong(fields[i]);
         }
         return ticks * MICROS_PER_TICK;

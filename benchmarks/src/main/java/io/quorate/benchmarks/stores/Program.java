@@ -29,7 +29,7 @@ record Program(String title, String name, String debianPackage) {
      */
     Path path() {
         return found().orElseThrow(() -> new IllegalStateException(("%s is not installed. On Debian and Ubuntu:"
-                        + " sudo apt-get update && sudo apt-get install -y %s. Or leave it out with --only.")
+                        + " sudo apt-get update && sudo apt-get install -y %s. Or leave it out with --only or --with.")
                 .formatted(name, debianPackage)));
     }
 

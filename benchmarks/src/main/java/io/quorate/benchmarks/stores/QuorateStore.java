@@ -16,14 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A controller and workers, as {@code quorate up} starts them. */
 public final class QuorateStore implements Store {
-    /** The JVM's default inlining limits. */
-    private static final String JVM_DEFAULTS = "-XX:MaxInlineLevel=15 -XX:InlineSmallCode=2500 -XX:FreqInlineSize=325";
 
     /** Thousands of partitions take a while to start. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
@@ -37,7 +34,6 @@ public final class QuorateStore implements Store {
 
     private final Workspace workspace;
     private final int workers;
-    private final StoreKind kind;
     private final Path launcher;
     private final String javaOptions;
     private final List<String> flags;
@@ -51,11 +47,10 @@ public final class QuorateStore implements Store {
      * Starts a cluster and waits until it is ready.
      *
      * @param workers 1 to 18
-     * @param kind a Quorate configuration; the nodes also inherit QUORATE_JAVA_OPTS
      * @param flags additional flags for {@code quorate up}
      */
-    public QuorateStore(Workspace workspace, int workers, StoreKind kind, String... flags) {
-        this(workspace, workers, kind, script(), kind == StoreKind.TUNED ? JVM_DEFAULTS : "", flags);
+    public QuorateStore(Workspace workspace, int workers, String... flags) {
+        this(workspace, workers, script(), "", flags);
     }
 
     /**
@@ -64,13 +59,12 @@ public final class QuorateStore implements Store {
      * @param launcher the build's {@code bin/quorate}
      * @param javaOptions JVM options, which precede those of QUORATE_JAVA_OPTS
      */
-    QuorateStore(Workspace workspace, int workers, StoreKind kind, Path launcher, String javaOptions, String... flags) {
+    QuorateStore(Workspace workspace, int workers, Path launcher, String javaOptions, String... flags) {
         if (workers < 1 || workers > MAX_WORKERS) {
             throw new IllegalStateException("The number of workers must be between 1 and " + MAX_WORKERS + ".");
         }
         this.workspace = workspace;
         this.workers = workers;
-        this.kind = kind;
         this.launcher = launcher;
         this.javaOptions = javaOptions;
         this.flags = List.of(flags);
@@ -143,10 +137,7 @@ public final class QuorateStore implements Store {
                 "--port=" + port,
                 "--data=" + data,
                 "--output=json");
-        Stream<String> modeFlags = kind == StoreKind.QUORATE ? Stream.of() : Stream.of("--processes");
-        return Stream.of(baseCommand, modeFlags, flags.stream())
-                .flatMap(Function.identity())
-                .toList();
+        return Stream.concat(baseCommand, flags.stream()).toList();
     }
 
     /** Returns the launcher of the distribution on this program's class path. */
@@ -203,13 +194,17 @@ public final class QuorateStore implements Store {
     }
 
     @Override
-    public LoadGenerator generator(Subject subject) {
-        return switch (subject) {
-            case LEADER ->
-                generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
-            case HTTP -> generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
-            default -> generator;
-        };
+    public LoadGenerator generator() {
+        return generator;
+    }
+
+    /** Returns a generator that sends each request to the leader of its key. */
+    LoadGenerator viaLeaders() {
+        return generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
+    }
+
+    LoadGenerator viaHttp() {
+        return generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
     }
 
     @Override

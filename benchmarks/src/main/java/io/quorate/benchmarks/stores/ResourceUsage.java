@@ -34,7 +34,7 @@ public final class ResourceUsage implements MeasurementListener {
     }
 
     /** Returns the CPU time used in the measured interval. */
-    long micros() {
+    public long micros() {
         return endMicros - beginMicros;
     }
 

@@ -12,8 +12,8 @@ public interface Store extends AutoCloseable {
     /** Longer than a worker retries a command. */
     int TIMEOUT_MILLIS = 60_000;
 
-    /** Returns the load generator for a subject. All generators of a store share the acknowledged writes. */
-    LoadGenerator generator(Subject subject);
+    /** Returns a generator that connects to every server that accepts requests. All generators of a store share the acknowledged writes. */
+    LoadGenerator generator();
 
     /** Returns the address of a server, counted from 1, that accepts every request. A primary is the only such server. */
     InetSocketAddress address(int server);

@@ -17,17 +17,14 @@ public interface Codec {
     /** Returns the maximum size of a request. */
     int requestBytes();
 
-    /** Returns the maximum number of bytes that {@link #read} needs buffered for a response with this many keys. */
-    int responseBytes(int keys);
+    /** Returns the maximum number of bytes that {@link #read} needs buffered for a response. */
+    int responseBytes();
 
     /** Writes a read request. */
     void get(ByteBuffer out, int key);
 
     /** Writes a put request whose value has the given stamp. */
     void put(ByteBuffer out, int key, long stamp);
-
-    /** Writes a scan of {@code count} keys and values, starting at the key's block of 100. */
-    void scan(ByteBuffer out, int key, int count);
 
     /**
      * Consumes every complete response in the buffer.

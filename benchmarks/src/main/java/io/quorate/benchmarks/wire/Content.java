@@ -64,12 +64,6 @@ public final class Content {
         digits(out, key, KEY_DIGITS);
     }
 
-    /** Writes the common prefix of a block of 100 consecutive keys. */
-    static void blockPrefix(ByteBuffer out, int block) {
-        out.put(KEY_PREFIX);
-        digits(out, block, KEY_DIGITS - 2);
-    }
-
     private static void digits(ByteBuffer out, int number, int count) {
         int end = out.position() + count;
         int left = number;

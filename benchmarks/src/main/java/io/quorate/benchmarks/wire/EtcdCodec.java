@@ -81,7 +81,7 @@ public final class EtcdCodec implements Codec {
     }
 
     @Override
-    public int responseBytes(int keys) {
+    public int responseBytes() {
         return FRAME_HEADER_BYTES + MAX_FRAME_BYTES;
     }
 
@@ -94,7 +94,7 @@ public final class EtcdCodec implements Codec {
             end(out, begin);
             return;
         }
-        keyField(out, 1, key);
+        keyField(out, key);
         out.put((byte) (2 << 3 | 2));
         varint(out, content.valueBytes());
         content.value(out, stamp);
@@ -113,22 +113,12 @@ public final class EtcdCodec implements Codec {
     @Override
     public void get(ByteBuffer out, int key) {
         int begin = begin(out, true);
-        keyField(out, 1, key);
+        keyField(out, key);
         end(out, begin);
     }
 
-    @Override
-    public void scan(ByteBuffer out, int key, int count) {
-        int begin = begin(out, true);
-        keyField(out, 1, key / 100 * 100);
-        keyField(out, 2, key / 100 * 100 + 100);
-        out.put((byte) (3 << 3));
-        varint(out, count);
-        end(out, begin);
-    }
-
-    private static void keyField(ByteBuffer out, int number, int key) {
-        out.put((byte) (number << 3 | 2)).put((byte) Content.KEY_BYTES);
+    private static void keyField(ByteBuffer out, int key) {
+        out.put((byte) (1 << 3 | 2)).put((byte) Content.KEY_BYTES);
         Content.key(out, key);
     }
 

@@ -8,7 +8,6 @@ public final class HttpCodec implements Codec {
     private static final byte[] GET = bytes("GET /kv/");
     private static final byte[] GET_END = bytes(" HTTP/1.1\r\nHost: localhost\r\n\r\n");
     private static final byte[] PUT = bytes("PUT /kv/");
-    private static final byte[] SCAN = bytes("GET /kv?values=true&prefix=");
     private static final byte[] LENGTH = bytes("content-length:");
     private static final int STATUS_AT = "HTTP/1.1 ".length();
     private static final int OVERHEAD_BYTES = 2_048;
@@ -35,8 +34,8 @@ public final class HttpCodec implements Codec {
     }
 
     @Override
-    public int responseBytes(int keys) {
-        return keys * (content.valueBytes() + OVERHEAD_BYTES);
+    public int responseBytes() {
+        return content.valueBytes() + OVERHEAD_BYTES;
     }
 
     @Override
@@ -52,14 +51,6 @@ public final class HttpCodec implements Codec {
         Content.key(out, key);
         out.put(putEnd);
         content.value(out, stamp);
-    }
-
-    @Override
-    public void scan(ByteBuffer out, int key, int count) {
-        out.put(SCAN);
-        Content.blockPrefix(out, key / 100);
-        out.put(bytes("&limit=" + count));
-        out.put(GET_END);
     }
 
     @Override

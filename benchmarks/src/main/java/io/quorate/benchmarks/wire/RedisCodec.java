@@ -101,8 +101,8 @@ public final class RedisCodec implements Codec {
     }
 
     @Override
-    public int responseBytes(int keys) {
-        return keys * requestBytes();
+    public int responseBytes() {
+        return requestBytes();
     }
 
     @Override
@@ -153,11 +153,6 @@ public final class RedisCodec implements Codec {
             case ZRANK -> out.put(command("ZRANK", collection, Content.member(key)));
         }
         out.put(waitCommand);
-    }
-
-    @Override
-    public void scan(ByteBuffer out, int key, int count) {
-        throw new UnsupportedOperationException("the Redis protocol has no range scans");
     }
 
     @Override

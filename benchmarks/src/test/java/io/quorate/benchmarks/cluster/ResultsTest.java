@@ -18,8 +18,7 @@ class ResultsTest {
                 .mapToObj(millis -> new Outage(1, "w1", millis, 1_000))
                 .toList();
         List<SummaryRow> summaryRows = RecoverySummary.of(outages);
-        assertThat(summaryRows).extracting(goal -> goal.measured().median()).containsExactly(0.4, 2.5);
-        assertThat(summaryRows).extracting(SummaryRow::isReached).containsExactly(true, false);
+        assertThat(summaryRows).extracting(SummaryRow::measured).containsExactly(0.4, 2.5);
     }
 
     @Test
@@ -27,7 +26,9 @@ class ResultsTest {
         TransferResult transfer = new TransferResult(100, 2, result(10_000), result(25_000));
         assertThat(transfer.megabytesPerSecond()).isBetween(52.4, 52.5);
         assertThat(transfer.slowdown()).isEqualTo(2.5);
-        assertThat(RecoverySummary.of(transfer)).allMatch(SummaryRow::isReached);
+        assertThat(RecoverySummary.of(transfer))
+                .extracting(SummaryRow::measured)
+                .containsExactly(transfer.megabytesPerSecond(), 2.5);
     }
 
     @Test

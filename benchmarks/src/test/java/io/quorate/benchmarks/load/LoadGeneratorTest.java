@@ -26,7 +26,7 @@ class LoadGeneratorTest {
             LoadGenerator generator = generator(store.address());
             generator.fill();
             assertThat(store.commands()).isEqualTo(KEYS);
-            for (String load : List.of("put:4x3", "get:4", "ycsb-a:2", "ycsb-d:2", "ycsb-f:2x2")) {
+            for (String load : List.of("put:4x3", "get:4")) {
                 LoadResult result = generator.run(Load.parse(load), SHORT, MeasurementListener.NONE);
                 assertThat(result.operations()).as(load).isPositive();
                 assertThat(result.refused()).as(load).isZero();

@@ -49,14 +49,6 @@ class WriteTrackerTest {
         assertThat(then.stamp).isGreaterThan(now.stamp);
     }
 
-    @Test
-    void keysCanBeInserted() {
-        assertThat(tracker.insert()).isEqualTo(1);
-        assertThat(tracker.insert()).isEqualTo(2);
-        assertThat(tracker.keys()).isEqualTo(3);
-        assertThat(tracker.oldest(2)).isZero();
-    }
-
     private Request begun() {
         Request request = new Request();
         tracker.started(request);

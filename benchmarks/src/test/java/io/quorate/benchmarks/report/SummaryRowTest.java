@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 
 class SummaryRowTest {
     @Test
-    void theTableShowsMeasuredValuesWithoutThresholds() {
-        String table = SummaryRow.table(List.of(
-                SummaryRow.atMost("time", 1.26, "%.1f s", 1), SummaryRow.atLeast("speed", 45, "%.0f MB/s", 30)));
+    void theTableShowsMeasuredValues() {
+        String table = SummaryRow.table(
+                List.of(new SummaryRow("time", 1.26, "%.1f s"), new SummaryRow("speed", 45, "%.0f MB/s")));
         assertThat(table.lines())
                 .containsExactly("| Measurement | Result |", "|---|---|", "| time | 1.3 s |", "| speed | 45 MB/s |");
     }

@@ -10,7 +10,7 @@ class ProcessStatsTest {
     @Test
     void cpuTimeIncludesExitedChildren() {
         String stat = "42 (a) b 7) S 1 42 42 0 -1 4194560 100 0 0 0 3 4 20 100 20 0 1 0 500 1000 10";
-        assertThat(ProcessStats.cpuMicros(stat, 11)).isEqualTo(127 * 10_000);
+        assertThat(ProcessStats.cpuMicros(stat)).isEqualTo(127 * 10_000);
     }
 
     @Test

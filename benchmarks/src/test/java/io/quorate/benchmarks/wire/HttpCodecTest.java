@@ -17,11 +17,11 @@ class HttpCodecTest {
     void requestsUseTheKvRoutes() {
         ByteBuffer out = ByteBuffer.allocate(1_000);
         codec.put(out, 7, 255);
-        codec.scan(out, 1_234, 9);
+        codec.get(out, 1_234);
         assertThat(FragmentedResponses.text(out))
                 .isEqualTo("PUT /kv/key-000000000007 HTTP/1.1\r\nHost: localhost\r\n"
                         + "Content-Type: application/octet-stream\r\nContent-Length: 16\r\n\r\n00000000000000ff"
-                        + "GET /kv?values=true&prefix=key-0000000012&limit=9 HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                        + "GET /kv/key-000000001234 HTTP/1.1\r\nHost: localhost\r\n\r\n");
     }
 
     @Test

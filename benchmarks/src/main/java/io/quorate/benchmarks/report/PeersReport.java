@@ -1,24 +1,29 @@
 package io.quorate.benchmarks.report;
 
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.stores.RedisWorkload;
+import io.quorate.benchmarks.stores.PeersWorkload;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Formats the results of {@code bench redis} as Markdown. */
-public record RedisReport(RunDescription description, List<Sample> samples) {
+/** Formats the results of {@code bench peers} as Markdown. */
+public record PeersReport(String description, List<Sample> samples) {
     /** The store that every other one is compared with. */
     public static final String THIS_BUILD = "Quorate";
+
+    private static final String HEADINGS =
+            "| Workload | Store | Ops/s | Ratio | Ratio by round | p50 (ms) | p99 (ms) | CPU per op (µs) | Memory (MiB) | Errors |";
 
     /**
      * One workload on one store in one round.
      *
      * @param cpuMicros the CPU time of all server processes per operation
+     * @param memoryBytes their memory at the end
      */
-    public record Sample(RedisWorkload workload, String store, int round, LoadResult result, double cpuMicros) {
+    public record Sample(
+            PeersWorkload workload, String store, int round, LoadResult result, double cpuMicros, long memoryBytes) {
         public String text() {
             return String.format(
                     Locale.ROOT,
@@ -31,7 +36,7 @@ public record RedisReport(RunDescription description, List<Sample> samples) {
         }
     }
 
-    public RedisReport {
+    public PeersReport {
         samples = List.copyOf(samples);
     }
 
@@ -39,38 +44,34 @@ public record RedisReport(RunDescription description, List<Sample> samples) {
         var series = samples.stream()
                 .collect(Collectors.groupingBy(
                         one -> List.of(one.workload(), one.store()), LinkedHashMap::new, Collectors.toList()));
-        return MarkdownReport.head(description)
-                + MarkdownReport.table(
-                        "| Workload | Store | Ops/s | Ratio | Range of the ratio | p50 (ms) | p99 (ms) | CPU per op (µs) | Errors |",
-                        series.values().stream().map(this::row))
-                + "The stores take turns within each round. A ratio is Quorate's throughput divided by that of the"
-                + " row's store in the same round. Errors do not count as operations. Connections are assigned to the"
-                + " workers in turn, regardless of which one leads a partition.\n\n"
-                + samples.stream()
-                        .map(Sample::workload)
-                        .distinct()
-                        .map(workload -> "- `%s`: %s".formatted(workload, workload.description()))
-                        .collect(Collectors.joining("\n"));
+        return description + "\n\n" + HEADINGS + "\n" + HEADINGS.replaceAll("[^|]+", "---") + "\n"
+                + series.values().stream().map(this::row).collect(Collectors.joining())
+                + "\nValues are medians of the rounds. A ratio is Quorate's median throughput divided by the row's.";
     }
 
     private String row(List<Sample> rounds) {
         Sample first = rounds.getFirst();
-        Summary ratio =
+        Summary rate = summary(rounds, one -> one.result().perSecond());
+        double ratio = summary(rounds, one -> ours(one).perSecond()).median() / rate.median();
+        Summary byRound =
                 summary(rounds, one -> ours(one).perSecond() / one.result().perSecond());
         // The rate of messages is set by the pause between them, so only their latency is a result.
-        boolean paced = first.workload() == RedisWorkload.PUBLISH
-                || first.workload() == RedisWorkload.BLPOP
-                || first.workload() == RedisWorkload.LOCK;
+        boolean paced = first.workload() == PeersWorkload.PUBLISH
+                || first.workload() == PeersWorkload.BLPOP
+                || first.workload() == PeersWorkload.LOCK;
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %s | %s | %s | %s | %s | %,d |%n",
+                "| `%s` | %s | %s | %s | %s | %s | %s | %s | %,d |%n",
                 first.workload(),
                 first.store(),
-                paced ? "" : summary(rounds, one -> one.result().perSecond()).text("%,.0f"),
-                first.store().equals(THIS_BUILD) ? "|" : ratio.text("%.2f") + " | " + ratio.range("%.2f"),
+                paced ? "" : rate.text("%,.0f"),
+                first.store().equals(THIS_BUILD)
+                        ? "|"
+                        : String.format(Locale.ROOT, "%.2f | %s", ratio, byRound.range("%.2f")),
                 summary(rounds, one -> one.result().latency().p50() / 1_000).text("%.2f"),
                 summary(rounds, one -> one.result().latency().p99() / 1_000).text("%.2f"),
                 paced ? "" : summary(rounds, Sample::cpuMicros).text("%.1f"),
+                summary(rounds, one -> one.memoryBytes() / (double) (1 << 20)).text("%,.0f"),
                 rounds.stream().mapToLong(one -> one.result().refused()).sum());
     }
 

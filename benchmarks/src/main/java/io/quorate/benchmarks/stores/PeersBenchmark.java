@@ -8,8 +8,7 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.LockHandover;
 import io.quorate.benchmarks.load.MeasurementListener;
 import io.quorate.benchmarks.load.Timing;
-import io.quorate.benchmarks.report.RedisReport;
-import io.quorate.benchmarks.stores.RedisWorkload.Reference;
+import io.quorate.benchmarks.report.PeersReport;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.benchmarks.wire.EtcdCodec;
 import io.quorate.benchmarks.wire.RedisCodec;
@@ -19,18 +18,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
- * Runs the workloads of {@code bench redis}. One cluster of this build serves the whole run; each reference runs only
- * during its own workloads, because idle servers also use CPU. The baselines come first, so that every build has had
- * the same load when it is compared.
+ * Runs the workloads of {@code bench peers}. One cluster of this build serves the whole run; each reference runs only
+ * during its own workloads, because idle servers also use CPU. Baselines run every workload, so that all builds have had
+ * the same load when they are compared.
  */
-public final class RedisBenchmark {
+public final class PeersBenchmark {
     /** An AOT cache carries profiles for the JIT compiler, and a baseline may have none. */
     private static final String NO_AOT_CACHE = "-XX:AOTMode=off";
 
@@ -38,8 +42,9 @@ public final class RedisBenchmark {
     private static final Load READS = Load.parse("get:64");
     private static final Load PIPELINE = Load.parse("put:1x1000");
     private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
-    private static final String SINGLE_WRITES = "Quorate, `SET` of one key";
-    private static final String ETCD = "etcd";
+    private static final int WORKERS = 4;
+    private static final int LARGE_VALUE_BYTES = 100_000;
+    private static final int LARGE_KEYS = 1_000;
     private static final int HOT_ACCOUNTS = 10;
     private static final int SMALL_ELEMENTS = 1_000;
 
@@ -50,28 +55,37 @@ public final class RedisBenchmark {
 
     /**
      * @param baselines the launchers of earlier builds
+     * @param references those that may take part
      * @param warmUp how long each build runs each workload before the first round
      * @param elements the size of a large collection
      */
-    public record Plan(List<Path> baselines, int rounds, Duration measured, Duration warmUp, int elements) {}
+    public record Plan(
+            List<Path> baselines,
+            Set<Reference> references,
+            int rounds,
+            Duration measured,
+            Duration warmUp,
+            int elements) {}
 
     /**
      * A running store.
      *
+     * @param filled reads and writes the keys that the store was filled with
      * @param acknowledgement what its writes wait for
      * @param elements the size of the collections that are filled in advance
      */
-    private record Target(String title, Store store, Wait acknowledgement, int elements) {}
+    private record Target(
+            String title, Store store, Supplier<LoadGenerator> filled, Wait acknowledgement, int elements) {}
 
     private final Workspace workspace;
     private final Plan plan;
     private final Consumer<String> events;
-    private final Consumer<RedisReport.Sample> samples;
-    private final List<String> versions = new ArrayList<>();
+    private final Consumer<PeersReport.Sample> samples;
+    private final Set<String> versions = new LinkedHashSet<>();
 
     /** @param events receives progress messages */
-    public RedisBenchmark(
-            Workspace workspace, Plan plan, Consumer<String> events, Consumer<RedisReport.Sample> samples) {
+    public PeersBenchmark(
+            Workspace workspace, Plan plan, Consumer<String> events, Consumer<PeersReport.Sample> samples) {
         this.workspace = workspace;
         this.plan = plan;
         this.events = events;
@@ -79,63 +93,62 @@ public final class RedisBenchmark {
     }
 
     /** Runs the workloads, and returns a description of each store that took part. */
-    public List<String> run(Collection<RedisWorkload> workloads) {
-        QuorateStore cluster = start(RedisReport.THIS_BUILD, QuorateStore.script());
+    public List<String> run(Collection<PeersWorkload> workloads) {
+        QuorateStore cluster = start(PeersReport.THIS_BUILD, QuorateStore.script());
         versions.add("%s, %d workers in one process, JVM options `%s`"
                 .formatted(cluster.version(), cluster.workers(), jvmOptions(cluster)));
-        Target ours = new Target(RedisReport.THIS_BUILD, cluster, Wait.NOTHING, plan.elements());
-        for (Reference reference : Reference.values()) {
-            List<RedisWorkload> selected = workloads.stream()
-                    .filter(workload -> workload.reference() == reference)
-                    .toList();
-            if (!selected.isEmpty()) {
-                List<Target> references = start(reference, cluster);
-                List<Target> targets =
-                        Stream.concat(Stream.of(ours), references.stream()).toList();
-                selected.forEach(workload -> compare(workload, targets));
-                references.stream()
-                        .map(Target::store)
-                        .filter(store -> !store.equals(cluster))
-                        .forEach(Store::close);
-            }
+        List<Target> builds = new ArrayList<>(startBaselines(jvmOptions(cluster)));
+        builds.addFirst(new Target(PeersReport.THIS_BUILD, cluster, cluster::generator, Wait.NOTHING, plan.elements()));
+        Map<Reference, Target> running = new EnumMap<>(Reference.class);
+        for (PeersWorkload workload : workloads) {
+            running.forEach((reference, target) -> {
+                if (!workload.references().contains(reference)
+                        && !target.store().equals(cluster)) {
+                    target.store().close();
+                }
+            });
+            running.keySet().retainAll(workload.references());
+            workload.references().stream()
+                    .filter(plan.references()::contains)
+                    .forEach(reference -> running.computeIfAbsent(reference, _ -> start(reference, cluster)));
+            compare(
+                    workload,
+                    Stream.concat(builds.stream(), running.values().stream()).toList());
         }
         return List.copyOf(versions);
     }
 
     private QuorateStore start(String title, Path launcher) {
         events.accept("Starting, filling and warming up %s…".formatted(title));
-        QuorateStore cluster = new QuorateStore(workspace, Stores.WORKERS, StoreKind.QUORATE, launcher, NO_AOT_CACHE);
-        LoadGenerator generator = cluster.generator(Subject.QUORATE);
+        QuorateStore cluster =
+                new QuorateStore(workspace, WORKERS, launcher, plan.baselines().isEmpty() ? "" : NO_AOT_CACHE);
+        LoadGenerator generator = cluster.generator();
         generator.fill();
         generator.run(WRITES, new Timing(plan.warmUp(), plan.warmUp(), 0), MeasurementListener.NONE);
         return cluster;
     }
 
-    private List<Target> start(Reference reference, QuorateStore ours) {
+    private Target start(Reference reference, QuorateStore ours) {
         return switch (reference) {
-            case BASELINES -> startBaselines(jvmOptions(ours));
-            case NONE -> List.of();
-            case WRITES_AND_ETCD -> {
-                Store etcd = EtcdStore.start(workspace);
-                versions.add(etcd.version());
-                yield List.of(
-                        new Target(SINGLE_WRITES, ours, Wait.NOTHING, 0), new Target(ETCD, etcd, Wait.NOTHING, 0));
-            }
-            case STANDALONE -> List.of(startRedis("Redis or Valkey, standalone", 0, Wait.NOTHING));
-            case ASYNCHRONOUS ->
-                List.of(startRedis("Redis or Valkey, asynchronous", RedisStore.REPLICAS, Wait.NOTHING));
-            case SMALL ->
-                List.of(new Target(
-                        "Quorate, %,d elements".formatted(SMALL_ELEMENTS), ours, Wait.NOTHING, SMALL_ELEMENTS));
-            case REPLICATED ->
-                List.of(startRedis("Redis or Valkey, replicated", RedisStore.REPLICAS, RedisStore.strongestWait()));
+            case LEADER -> new Target(reference.title, ours, ours::viaLeaders, Wait.NOTHING, 0);
+            case HTTP -> new Target(reference.title, ours, ours::viaHttp, Wait.NOTHING, 0);
+            case SINGLE, SMALL -> new Target(reference.title, ours, ours::generator, Wait.NOTHING, SMALL_ELEMENTS);
+            case ETCD -> fill(reference, EtcdStore.start(workspace), Wait.NOTHING);
+            case REPLICATED -> startRedis(reference, RedisStore.REPLICAS, RedisStore.strongestWait());
+            case ASYNCHRONOUS -> startRedis(reference, RedisStore.REPLICAS, Wait.NOTHING);
+            case STANDALONE -> startRedis(reference, 0, Wait.NOTHING);
         };
     }
 
-    private Target startRedis(String title, int replicas, Wait wait) {
-        Store store = RedisStore.start(workspace, replicas, wait);
-        versions.add(title + ": " + store.version());
-        return new Target(title, store, wait, 0);
+    private Target startRedis(Reference reference, int replicas, Wait wait) {
+        return fill(reference, RedisStore.start(workspace, replicas, wait), wait);
+    }
+
+    private Target fill(Reference reference, Store store, Wait wait) {
+        events.accept("Filling %s…".formatted(reference.title));
+        versions.add(reference.title + ": " + store.version());
+        store.generator().fill();
+        return new Target(reference.title, store, store::generator, wait, 0);
     }
 
     private List<Target> startBaselines(String jvmOptions) {
@@ -152,7 +165,7 @@ public final class RedisBenchmark {
             }
             versions.add("%s: %s, with the same JVM options and warm-up"
                     .formatted(title, version.output().strip()));
-            targets.add(new Target(title, cluster, Wait.NOTHING, 0));
+            targets.add(new Target(title, cluster, cluster::generator, Wait.NOTHING, plan.elements()));
         }
         return targets;
     }
@@ -168,7 +181,7 @@ public final class RedisBenchmark {
     }
 
     /** Alternates between the stores, in reverse order in every second round, so that drift affects them equally. */
-    private void compare(RedisWorkload workload, List<Target> targets) {
+    private void compare(PeersWorkload workload, List<Target> targets) {
         events.accept("Warming up for %s…".formatted(workload));
         for (Target target : targets) {
             // Redis has no JIT compiler, and only needs its keys created.
@@ -177,7 +190,7 @@ public final class RedisBenchmark {
         }
         for (int round = 1; round <= plan.rounds(); round++) {
             for (Target target : round % 2 == 1 ? targets : targets.reversed()) {
-                RedisReport.Sample sample =
+                PeersReport.Sample sample =
                         measure(workload, target, round, new Timing(SHORT_WARM_UP, plan.measured(), 0));
                 if (sample.result().operations() == 0 || sample.result().missing() > 0) {
                     throw new IllegalStateException("The workload failed: " + sample.text());
@@ -187,12 +200,16 @@ public final class RedisBenchmark {
         }
     }
 
-    private RedisReport.Sample measure(RedisWorkload workload, Target target, int round, Timing timing) {
+    private PeersReport.Sample measure(PeersWorkload workload, Target target, int round, Timing timing) {
         ResourceUsage usage = new ResourceUsage(target.store().processes());
-        LoadGenerator filled = target.store().generator(Subject.QUORATE);
+        LoadGenerator filled = target.filled().get();
         LoadResult result = switch (workload) {
             case SET -> runAndVerify(target, filled, WRITES, timing, usage);
             case GET -> filled.run(READS, timing, usage);
+            case SET_512 -> runAndVerify(target, filled, Load.parse("put:512"), timing, usage);
+            case SET_64X16 -> runAndVerify(target, filled, Load.parse("put:64x16"), timing, usage);
+            case GET_64X16 -> filled.run(Load.parse("get:64x16"), timing, usage);
+            case SET_100KB -> runAndVerify(target, withLargeValues(filled), Load.parse("put:16"), timing, usage);
             case MGET, MSET ->
                 generator(target, RedisWrite.valueOf(workload.name()), 0).run(WRITES, timing, usage);
             case TRANSFER -> transfers(target).run(WRITES, timing, usage);
@@ -220,22 +237,24 @@ public final class RedisBenchmark {
             case PIPELINE_INCR -> generator(target, RedisWrite.INCR, 1).run(PIPELINE, timing, usage);
             case LIMITER -> generator(target, RedisWrite.LIMITER, 0).run(WRITES, timing, usage);
         };
+        long memoryBytes = usage.memoryBytes();
         usage.awaitIdle();
-        return new RedisReport.Sample(
-                workload, target.title(), round, result, usage.micros() / (double) Math.max(1, result.operations()));
+        double cpuMicros = usage.micros() / (double) Math.max(1, result.operations());
+        return new PeersReport.Sample(workload, target.title(), round, result, cpuMicros, memoryBytes);
     }
 
     private LoadGenerator transfers(Target target) {
-        return switch (target.title()) {
-            case SINGLE_WRITES -> target.store().generator(Subject.QUORATE);
-            case ETCD ->
-                target.store()
-                        .generator(Subject.ETCD)
-                        .withOwnKeys(
-                                slots -> EtcdCodec.ofTransfers(workspace.content(), slots, workspace.keys()),
-                                workspace.keys());
-            default -> generator(target, RedisWrite.TRANSFER, 0);
-        };
+        LoadGenerator filled = target.store().generator();
+        if (target.title().equals(Reference.ETCD.title)) {
+            return filled.withOwnKeys(
+                    slots -> EtcdCodec.ofTransfers(workspace.content(), slots, workspace.keys()), workspace.keys());
+        }
+        return target.title().equals(Reference.SINGLE.title) ? filled : generator(target, RedisWrite.TRANSFER, 0);
+    }
+
+    private LoadGenerator withLargeValues(LoadGenerator filled) {
+        Content large = new Content(LARGE_VALUE_BYTES, workspace.keys());
+        return filled.withOwnKeys(_ -> new RedisCodec(large, Wait.NOTHING), LARGE_KEYS);
     }
 
     private static DeliveryLatency delivery(Target target, DeliveryLatency.Kind kind) {
@@ -273,7 +292,7 @@ public final class RedisBenchmark {
 
     private LoadGenerator generator(Target target, RedisWrite write, int database, String collection, int keys) {
         return target.store()
-                .generator(Subject.QUORATE)
+                .generator()
                 .withOwnKeys(
                         slots -> new RedisCodec(
                                 workspace.content(), target.acknowledgement(), write, database, collection, keys),
@@ -283,7 +302,7 @@ public final class RedisBenchmark {
     private static LoadResult runAndVerify(
             Target target, LoadGenerator generator, Load load, Timing timing, ResourceUsage usage) {
         LoadResult result = generator.run(load, timing, usage);
-        InterleavedRounds.verifyWrites(target.title(), generator);
+        generator.verify(target.title());
         return result;
     }
 }

@@ -1,5 +1,0 @@
-/** JMH microbenchmarks. */
-@NullMarked
-package io.quorate.benchmarks.micro;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.quorate.benchmarks.stores;
+
+import static io.quorate.benchmarks.stores.Reference.ASYNCHRONOUS;
+import static io.quorate.benchmarks.stores.Reference.ETCD;
+import static io.quorate.benchmarks.stores.Reference.HTTP;
+import static io.quorate.benchmarks.stores.Reference.LEADER;
+import static io.quorate.benchmarks.stores.Reference.REPLICATED;
+import static io.quorate.benchmarks.stores.Reference.SINGLE;
+import static io.quorate.benchmarks.stores.Reference.SMALL;
+import static io.quorate.benchmarks.stores.Reference.STANDALONE;
+
+import java.util.List;
+import java.util.Locale;
+
+/** The workloads of {@code bench peers}, in the order in which they run. The module's README describes each. */
+public enum PeersWorkload {
+    SET,
+    GET,
+    SET_512,
+    SET_64X16,
+    GET_64X16,
+    BULLMQ,
+    MGET,
+    MSET,
+    TRANSFER,
+    HOT_TRANSFER,
+    LOCK,
+    PUBLISH,
+    BLPOP,
+    PIPELINE_SET,
+    PIPELINE_INCR,
+    LARGE_HSET,
+    LARGE_LMOVE,
+    LARGE_ZINCRBY,
+    LARGE_ZRANK,
+    HSET,
+    LPUSH,
+    LPOP,
+    SADD,
+    ZADD,
+    SET_100KB,
+    /** Runs last, because its keys expire in the background. */
+    LIMITER;
+
+    List<Reference> references() {
+        return switch (this) {
+            case SET, GET -> List.of(LEADER, HTTP, REPLICATED, ETCD);
+            case SET_512 -> List.of(LEADER, REPLICATED);
+            case SET_64X16, GET_64X16, SET_100KB, BULLMQ -> List.of(ASYNCHRONOUS);
+            case TRANSFER -> List.of(SINGLE, ETCD);
+            case PIPELINE_SET, PIPELINE_INCR -> List.of(STANDALONE);
+            case LARGE_HSET, LARGE_LMOVE, LARGE_ZINCRBY, LARGE_ZRANK -> List.of(SMALL);
+            case HSET, LPUSH, LPOP, SADD, ZADD, LIMITER -> List.of(REPLICATED);
+            case MGET, MSET, HOT_TRANSFER, LOCK, PUBLISH, BLPOP -> List.of();
+        };
+    }
+
+    /** The name on the command line. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
