@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param longestPauseMillis the longest scheduling stall of this process, which shows an overloaded machine
  * @param operations operation counts by type and outcome
  * @param strikes the injected faults
- * @param notMade the skipped fault types, which this machine does not support, with the reasons
+ * @param notMade the fault types that were selected but never injected, with the reasons
  * @param backup present if the run included a backup
  * @param verdict whether the history is linearizable
  * @param data the cluster directory, which contains the logs

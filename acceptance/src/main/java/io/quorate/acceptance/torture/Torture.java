@@ -168,7 +168,7 @@ final class Torture {
                 stalls.longestPauseMillis(),
                 operations,
                 scheduler.reports(),
-                skippedFaults(environment),
+                skippedFaults(environment, scheduler),
                 backup,
                 verdict,
                 violations.violations(),
@@ -176,9 +176,10 @@ final class Torture {
                 plan.history().toString());
     }
 
-    private static Map<String, String> skippedFaults(TortureEnvironment environment) {
+    private static Map<String, String> skippedFaults(TortureEnvironment environment, FaultScheduler scheduler) {
         Map<String, String> reasons = new TreeMap<>();
         environment.unsupportedFaults().forEach((kind, why) -> reasons.put(kind.cliName(), why));
+        scheduler.notInjected().forEach(kind -> reasons.put(kind.cliName(), "the run ended before its turn"));
         return reasons;
     }
 

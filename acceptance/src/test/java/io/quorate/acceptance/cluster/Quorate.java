@@ -2,18 +2,18 @@ package io.quorate.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The {@code quorate} command of the distribution. */
@@ -68,25 +68,18 @@ public final class Quorate {
 
     /** Starts the command with stdout and stderr redirected to the file. */
     public static Process start(Path output, Map<String, String> environment, List<String> arguments) {
-        return start("quorate", output, environment, arguments);
+        return start("quorate", output, environment, arguments).process();
     }
 
-    private static Process start(String program, Path output, Map<String, String> environment, List<String> arguments) {
+    private static ChildProcess start(
+            String program, Path output, Map<String, String> environment, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(DIST.resolve("bin").resolve(program).toString());
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectInput(new java.io.File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
         builder.environment().merge("QUORATE_JAVA_OPTS", SHORT_LIVED, (given, more) -> given + " " + more);
-        try {
-            return builder.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ChildProcess(program, builder, output);
     }
 
     /** Runs a command to completion. */
@@ -96,21 +89,13 @@ public final class Quorate {
 
     private static Ended run(String program, Map<String, String> environment, List<String> arguments) {
         Path output = freshDirectory("run").resolve("output.txt");
-        Process process = start(program, output, environment, arguments);
-        try {
-            boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (!ended) {
-                process.destroyForcibly();
-            }
-            String printed = Files.readString(output, StandardCharsets.UTF_8);
-            assertThat(ended).as("%s exits; output: %s", arguments, printed).isTrue();
-            return new Ended(process.exitValue(), printed);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
+        ChildProcess child = start(program, output, environment, arguments);
+        boolean ended = child.awaitExit(Duration.ofSeconds(TIMEOUT_SECONDS));
+        if (!ended) {
+            child.process().destroyForcibly();
         }
+        assertThat(ended).as("%s exits; output: %s", arguments, child.output()).isTrue();
+        return new Ended(child.process().exitValue(), child.output());
     }
 
     static Ended run(String... arguments) {

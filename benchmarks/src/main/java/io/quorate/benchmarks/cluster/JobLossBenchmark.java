@@ -4,6 +4,7 @@ import io.quorate.benchmarks.stores.BullMq;
 import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.Pause;
+import io.quorate.cli.cluster.Signals.Signal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +23,15 @@ public final class JobLossBenchmark {
 
     /** The faults, in the order in which they repeat. A follower that has clients is their gateway. */
     private enum Fault {
-        KILL_LEADER(FaultTarget.Signal.KILL, true),
-        KILL_FOLLOWER(FaultTarget.Signal.KILL, false),
-        PAUSE_LEADER(FaultTarget.Signal.STOP, true),
-        PAUSE_FOLLOWER(FaultTarget.Signal.STOP, false);
+        KILL_LEADER(Signal.KILL, true),
+        KILL_FOLLOWER(Signal.KILL, false),
+        PAUSE_LEADER(Signal.STOP, true),
+        PAUSE_FOLLOWER(Signal.STOP, false);
 
-        private final FaultTarget.Signal signal;
+        private final Signal signal;
         private final boolean ofLeader;
 
-        Fault(FaultTarget.Signal signal, boolean ofLeader) {
+        Fault(Signal signal, boolean ofLeader) {
             this.signal = signal;
             this.ofLeader = ofLeader;
         }
@@ -73,10 +74,10 @@ public final class JobLossBenchmark {
         store.signal(victim, fault.signal);
         Pause.millis(MIN_FAULT.toMillis());
         awaitLeader(server -> server != victim);
-        if (fault.signal == FaultTarget.Signal.KILL) {
+        if (fault.signal == Signal.KILL) {
             store.restart(victim);
         } else {
-            store.signal(victim, FaultTarget.Signal.CONT);
+            store.signal(victim, Signal.CONT);
         }
     }
 

@@ -8,6 +8,7 @@ import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.Signals.Signal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class QuorateFaultTarget implements FaultTarget {
     public void signal(int server, Signal signal) {
         try {
             switch (signal) {
+                case TERM -> control.stop(id(server));
                 case KILL -> control.kill(id(server));
                 case STOP -> control.pause(id(server));
                 case CONT -> control.resume(id(server));

@@ -1,13 +1,12 @@
 package io.quorate.benchmarks.load;
 
-import java.io.BufferedReader;
+import io.quorate.acceptance.harness.RedisConnection;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
@@ -33,19 +32,17 @@ public record DeliveryLatency(Kind kind, InetSocketAddress sendAt, InetSocketAdd
     /** Shorter, so that the JIT compiler sees enough messages. */
     private static final Duration WARM_UP_PAUSE = PAUSE.dividedBy(10);
 
-    private static final int TIMEOUT_MILLIS = 15_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** @throws IllegalStateException if a command is rejected, or a message is lost, repeated or out of order */
     public LoadResult run(Timing timing, MeasurementListener listener) {
-        try (Socket sending = new Socket();
-                Socket receiving = new Socket()) {
-            Connection sender = Connection.open(sending, sendAt);
-            Connection receiver = Connection.open(receiving, receiveAt);
+        try (RedisConnection sender = new RedisConnection(new Socket(), sendAt, TIMEOUT);
+                RedisConnection receiver = new RedisConnection(new Socket(), receiveAt, TIMEOUT)) {
             for (int i = 0; kind == Kind.PUBLISH && i < CHANNELS; i++) {
-                receiver.send("SUBSCRIBE " + channel(i));
-                receiver.expect("*3", "subscribe", channel(i), ":" + (i + 1));
+                receiver.send(1, "SUBSCRIBE", channel(i));
+                expect(receiver, "subscribe", channel(i), ":" + (i + 1));
             }
             long number = 0;
             for (long end = System.nanoTime() + timing.warmUp().toNanos(); System.nanoTime() - end < 0; ) {
@@ -80,64 +77,38 @@ public record DeliveryLatency(Kind kind, InetSocketAddress sendAt, InetSocketAdd
     }
 
     /** Sends one message and returns the nanoseconds until its delivery. */
-    private long deliver(Connection sender, Connection receiver, long number, Duration pause) throws IOException {
+    private long deliver(RedisConnection sender, RedisConnection receiver, long number, Duration pause)
+            throws IOException {
         String channel = channel(number);
         String message = "message-" + number;
         if (kind == Kind.RPUSH) {
-            receiver.send("BLPOP " + channel + " 0");
+            receiver.send(1, "BLPOP", channel, "0");
         }
         LockSupport.parkNanos(pause.toNanos());
         long start = System.nanoTime();
-        sender.send(kind + " " + channel + " " + message);
+        sender.send(1, kind.name(), channel, message);
         try {
             if (kind == Kind.PUBLISH) {
-                receiver.expect("*3", "message", channel, message);
+                expect(receiver, "message", channel, message);
             } else {
-                receiver.expect("*2", channel, message);
+                expect(receiver, channel, message);
             }
         } catch (SocketTimeoutException e) {
-            throw new LostServerException("A message was not delivered. " + kind + " returned " + sender.line(), e);
+            throw new LostServerException("A message was not delivered. " + kind + " returned " + sender.read(), e);
         }
         long nanos = System.nanoTime() - start;
-        String reply = sender.line();
+        String reply = sender.read();
         if (!reply.startsWith(":")) {
             throw new IllegalStateException("Unexpected reply to " + kind + ": " + reply);
         }
         return nanos;
     }
 
-    /** A blocking connection that sends inline commands. */
-    private record Connection(Socket socket, BufferedReader in) {
-        static Connection open(Socket socket, InetSocketAddress address) throws IOException {
-            socket.connect(address, TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.setTcpNoDelay(true);
-            return new Connection(
-                    socket, new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8)));
-        }
-
-        void send(String command) throws IOException {
-            socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
-        }
-
-        /** Reads the given lines, apart from the lengths of bulk strings. */
-        void expect(String... lines) throws IOException {
-            for (String expected : lines) {
-                String line = line();
-                String found = line.startsWith("$") ? line() : line;
-                if (!found.equals(expected)) {
-                    throw new IllegalStateException(
-                            "The receiver expected '%s' but received '%s'.".formatted(expected, found));
-                }
-            }
-        }
-
-        String line() throws IOException {
-            String line = in.readLine();
-            if (line == null) {
-                throw new IOException("the server closed the connection");
-            }
-            return line;
+    private static void expect(RedisConnection receiver, String... items) throws IOException {
+        String found = receiver.read();
+        if (!found.equals(List.of(items).toString())) {
+            throw new IllegalStateException(
+                    "The receiver expected %s but received %s.".formatted(List.of(items), found));
         }
     }
 }

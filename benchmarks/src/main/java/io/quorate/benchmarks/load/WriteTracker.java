@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.load;
 
-
 /**
  * Tracks acknowledged writes so that they can be verified later. Not thread-safe.
  *

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.benchmarks.load.MeasurementListener;
@@ -30,7 +31,7 @@ public final class BullMq implements AutoCloseable {
     /** Each measurement starts a new process, whose JIT compiler needs this time. */
     private static final Duration MIN_WARM_UP = Duration.ofSeconds(3);
 
-    private final ServerProcess process;
+    private final ChildProcess process;
 
     /** @param settings see the script */
     public BullMq(Workspace workspace, Map<String, Object> settings) {

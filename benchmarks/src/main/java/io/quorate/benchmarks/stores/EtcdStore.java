@@ -1,9 +1,11 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.wire.EtcdCodec;
+import io.quorate.cli.client.Http;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -18,13 +20,14 @@ final class EtcdStore {
     private static final Program ETCD = new Program("etcd", "etcd", "etcd-server");
     private static final int MEMBERS = 3;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final long QUOTA_BYTES = 8L << 30;
 
     private EtcdStore() {}
 
     /** Starts the servers and waits until they are ready. */
     static Store start(Workspace workspace) {
-        List<ServerProcess> processes = new ArrayList<>();
+        List<ChildProcess> processes = new ArrayList<>();
         Path program = ETCD.path();
         int port = workspace.ports().take(2 * MEMBERS);
         String cluster = IntStream.range(0, MEMBERS)
@@ -36,14 +39,21 @@ final class EtcdStore {
                     name, command(program, name, url(port + member), url(port + MEMBERS + member), cluster)));
         }
         for (int member = 0; member < MEMBERS; member++) {
-            String health = url(port + member) + "/health";
-            processes.get(member).await(READY_TIMEOUT, () -> Probe.http(health).contains("true"));
+            String address = url(port + member);
+            processes.get(member).await(READY_TIMEOUT, () -> isHealthy(address));
         }
         Routing routing = Routing.any(IntStream.range(port, port + MEMBERS)
                 .mapToObj(client -> new InetSocketAddress(InetAddress.getLoopbackAddress(), client))
                 .toList());
         CodecFactory codecFactory = slots -> new EtcdCodec(workspace.content(), slots);
         return new ExternalStore(ETCD.text(), processes, LoadGenerator.over(routing, codecFactory, workspace.keys()));
+    }
+
+    private static boolean isHealthy(String address) {
+        try (Http http = new Http()) {
+            return http.get(address, "/health", PROBE_TIMEOUT) instanceof Http.Reply.Response response
+                    && response.isSuccess();
+        }
     }
 
     private static String url(int port) {

@@ -1,11 +1,12 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.LoadGenerator;
 import java.net.InetSocketAddress;
 import java.util.List;
 
 /** A running etcd or Redis cluster, which has only one access path. */
-record ExternalStore(String version, List<ServerProcess> servers, LoadGenerator generator) implements Store {
+record ExternalStore(String version, List<ChildProcess> servers, LoadGenerator generator) implements Store {
 
     @Override
     public InetSocketAddress address(int server) {
@@ -19,6 +20,6 @@ record ExternalStore(String version, List<ServerProcess> servers, LoadGenerator 
 
     @Override
     public void close() {
-        servers.forEach(ServerProcess::close);
+        servers.forEach(ChildProcess::close);
     }
 }

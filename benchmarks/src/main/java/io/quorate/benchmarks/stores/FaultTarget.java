@@ -1,16 +1,11 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.cli.cluster.Signals.Signal;
 import java.util.List;
 import java.util.Optional;
 
 /** A replicated store whose servers can be killed and paused. Servers are identified by their Redis ports. */
 public interface FaultTarget extends AutoCloseable {
-    /** The signals that start and end a fault. */
-    enum Signal {
-        KILL,
-        STOP,
-        CONT
-    }
 
     String description();
 

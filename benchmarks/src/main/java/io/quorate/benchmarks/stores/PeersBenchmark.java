@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.CollectionType;
 import io.quorate.benchmarks.load.DeliveryLatency;
 import io.quorate.benchmarks.load.Load;
@@ -155,7 +156,7 @@ public final class PeersBenchmark {
         List<Target> targets = new ArrayList<>();
         for (Path launcher : plan.baselines()) {
             String title = "Baseline " + (targets.size() + 1);
-            ServerProcess version = workspace.start("version", List.of(launcher.toString(), "--version"));
+            ChildProcess version = workspace.start("version", List.of(launcher.toString(), "--version"));
             version.awaitSuccess(VERSION_TIMEOUT);
             QuorateStore cluster = start(title, launcher);
             if (!jvmOptions(cluster).equals(jvmOptions)) {

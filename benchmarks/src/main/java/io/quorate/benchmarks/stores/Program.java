@@ -1,13 +1,11 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.SystemCommand;
 import java.io.File;
-import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,21 +41,10 @@ record Program(String title, String name, String debianPackage) {
 
     /** Returns the version, or empty if the program is not installed. */
     Optional<Version> version() {
-        return found().map(program -> VERSION.matcher(output(program)))
+        return found().map(program -> VERSION.matcher(
+                        SystemCommand.run(program.toString(), "--version").output()))
                 .filter(Matcher::find)
                 .map(number -> Version.parse(number.group()));
-    }
-
-    private static String output(Path program) {
-        try {
-            Process process = new ProcessBuilder(List.of(program.toString(), "--version"))
-                    .redirectErrorStream(true)
-                    .redirectInput(new File("/dev/null"))
-                    .start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            return "";
-        }
     }
 
     String text() {

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.LoadGenerator;
@@ -40,7 +41,7 @@ public final class QuorateStore implements Store {
     private final int port;
     private final Path data;
     private final LoadGenerator generator;
-    private ServerProcess process;
+    private ChildProcess process;
     private long startupNanos;
 
     /**
@@ -74,9 +75,9 @@ public final class QuorateStore implements Store {
         this.process = start();
     }
 
-    private ServerProcess start() {
+    private ChildProcess start() {
         long startNanos = System.nanoTime();
-        ServerProcess started = workspace.start("quorate", command());
+        ChildProcess started = workspace.start("quorate", command());
         started.await(READY_TIMEOUT, () -> started.output().contains("\"event\":\"ready\""));
         startupNanos = System.nanoTime() - startNanos;
         return started;
@@ -189,7 +190,7 @@ public final class QuorateStore implements Store {
     public LoadGenerator throughLiveWorkers() {
         IntStream live = IntStream.rangeClosed(1, workers)
                 .filter(worker ->
-                        Probe.redis(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
+                        RedisStore.probe(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
         return generator.withRouting(some(live, REDIS_OFFSET), redis());
     }
 

@@ -1,13 +1,17 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
 import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
+import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,8 +25,19 @@ final class RedisStore {
     private static final Version FIRST_WITH_WAITAOF = Version.parse("7.2");
     static final int REPLICAS = 2;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private RedisStore() {}
+
+    /** Returns the reply of a local server, or an empty string if it does not respond. */
+    static String probe(int port, String... command) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        try (RedisConnection connection = new RedisConnection(new Socket(), address, PROBE_TIMEOUT)) {
+            return connection.call(command);
+        } catch (IOException notYet) {
+            return "";
+        }
+    }
 
     static Program program() {
         // Valkey is preferred because it also installs itself under the name redis-server.
@@ -34,7 +49,7 @@ final class RedisStore {
 
     /** Starts the servers and waits until they are ready. */
     static Store start(Workspace workspace, int replicas, Wait wait) {
-        List<ServerProcess> processes = new ArrayList<>();
+        List<ChildProcess> processes = new ArrayList<>();
         Program program = program();
         int port = workspace.ports().take(1 + replicas);
         for (int server = 0; server <= replicas; server++) {
@@ -72,7 +87,7 @@ final class RedisStore {
 
     /** Returns the number of online replicas, or -1 if the primary does not respond yet. */
     static int replicasOnline(int port) {
-        String replication = Probe.redis(port, "INFO replication");
+        String replication = probe(port, "INFO", "replication");
         return replication.contains("role:master")
                 ? (int) replication
                         .lines()

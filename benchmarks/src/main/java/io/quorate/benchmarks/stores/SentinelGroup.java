@@ -1,5 +1,9 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.Signals;
+import io.quorate.cli.cluster.Signals.Signal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,7 +32,7 @@ public final class SentinelGroup implements FaultTarget {
     private final Workspace workspace;
     private final Program program = RedisStore.program();
     private final int firstPort;
-    private final Map<Integer, ServerProcess> processes = new HashMap<>();
+    private final Map<Integer, ChildProcess> processes = new HashMap<>();
 
     /** Starts the servers and the sentinels. */
     public SentinelGroup(Workspace workspace) {
@@ -63,7 +67,7 @@ public final class SentinelGroup implements FaultTarget {
         return workspace.directory().resolve("redis-" + port, "redis.conf");
     }
 
-    private ServerProcess process(int port) {
+    private ChildProcess process(int port) {
         return Objects.requireNonNull(processes.get(port));
     }
 
@@ -94,15 +98,16 @@ public final class SentinelGroup implements FaultTarget {
 
     private boolean allSentinelsReport(String state) {
         return sentinels().stream()
-                .allMatch(port -> Probe.redis(port, "INFO sentinel").contains(state));
+                .allMatch(port -> RedisStore.probe(port, "INFO", "sentinel").contains(state));
     }
 
     @Override
     public void signal(int server, Signal signal) {
-        long pid = process(server).processes().getFirst().pid();
-        workspace
-                .start("kill", List.of("sh", "-c", "kill -s %s %d".formatted(signal, pid)))
-                .awaitSuccess(TIMEOUT);
+        try {
+            Signals.send(process(server).identity(), signal);
+        } catch (CommandFailedException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
     }
 
     @Override
@@ -126,6 +131,6 @@ public final class SentinelGroup implements FaultTarget {
 
     @Override
     public void close() {
-        processes.values().forEach(ServerProcess::close);
+        processes.values().forEach(ChildProcess::close);
     }
 }

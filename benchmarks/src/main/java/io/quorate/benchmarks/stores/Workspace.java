@@ -1,14 +1,14 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
+import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The directory, ports and processes of a benchmark run. They are cleaned up even if the run is interrupted.
@@ -19,7 +19,7 @@ public final class Workspace implements AutoCloseable {
     private final Content content;
     private final int keys;
     private final Ports ports = new Ports();
-    private final List<ServerProcess> started = new ArrayList<>();
+    private final List<ChildProcess> started = new ArrayList<>();
     private final Thread shutdownHook = new Thread(this::cleanUp, "bench-cleanup");
     private boolean cleanedUp;
 
@@ -51,13 +51,14 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** Starts a server in a new subdirectory. */
-    synchronized ServerProcess start(String name, List<String> command) {
+    synchronized ChildProcess start(String name, List<String> command) {
         if (cleanedUp) {
             throw new IllegalStateException("Interrupted.");
         }
         try {
             Path own = Files.createDirectory(directory.resolve(started.size() + "-" + name));
-            ServerProcess process = new ServerProcess(name, own, command);
+            ChildProcess process = new ChildProcess(
+                    name, new ProcessBuilder(command).directory(own.toFile()), own.resolve(name + ".log"));
             started.add(process);
             return process;
         } catch (IOException e) {
@@ -71,11 +72,10 @@ public final class Workspace implements AutoCloseable {
             return;
         }
         cleanedUp = true;
-        started.forEach(ServerProcess::close);
-        try (Stream<Path> found = Files.walk(directory)) {
-            for (Path file : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        started.forEach(ChildProcess::close);
+        try {
+            RunCleanup.deleteAllIn(directory);
+            Files.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.wire;
 
+import io.quorate.acceptance.harness.RedisConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -66,17 +67,8 @@ public final class RedisCodec implements Codec {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Encodes a command whose arguments are ASCII. */
     static byte[] command(String... arguments) {
-        StringBuilder text = new StringBuilder("*" + arguments.length + "\r\n");
-        for (String argument : arguments) {
-            text.append('$')
-                    .append(argument.length())
-                    .append("\r\n")
-                    .append(argument)
-                    .append("\r\n");
-        }
-        return bytes(text.toString());
+        return bytes(RedisConnection.encode(arguments));
     }
 
     @Override

@@ -28,7 +28,8 @@ class DeliveryLatencyTest {
     @Test
     void aSkippedMessageEndsTheRun() {
         assertThatThrownBy(() -> publishOnce(":1", "message-1"))
-                .hasMessage("The receiver expected 'message-0' but received 'message-1'.");
+                .hasMessage(
+                        "The receiver expected [message, channel-0, message-0] but received [message, channel-0, message-1].");
     }
 
     @Test

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 record CollectionCall(Form form, String token, List<List<String>> commands) {
 
     static final String TOKEN_PREFIX = "change:";
-    static final String ELEMENT_PREFIX = "element:";
 
     /** Fills an element up to its size. */
     static final String PADDING = "~";
@@ -89,7 +88,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
     }
 
     static boolean isElement(String argument) {
-        return argument.startsWith(ELEMENT_PREFIX);
+        return argument.startsWith(CollectionModel.ELEMENT_PREFIX);
     }
 
     static Arguments arguments(List<String> arguments) {

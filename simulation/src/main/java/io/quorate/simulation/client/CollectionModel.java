@@ -3,15 +3,19 @@ package io.quorate.simulation.client;
 import io.quorate.api.Record;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * A model of the commands that {@link CollectionWorkload} sends, independent of the core. A value of any type is a plain
- * list of elements, and a reply has the form of {@link CollectionCall#flatten}.
+ * A model of the collection commands that the simulation and the torture test send, independent of the core. A value
+ * of any type is a plain list of elements, and a reply has the form of {@link CollectionCall#flatten}.
  */
-final class CollectionModel {
+public final class CollectionModel {
+
+    /** Distinguishes elements from other arguments. */
+    public static final String ELEMENT_PREFIX = "element:";
 
     private static final List<String> OK = List.of("OK");
     private static final List<String> WRONG_TYPE = List.of("WRONGTYPE");
@@ -20,33 +24,37 @@ final class CollectionModel {
      * A value and its expiry in log time.
      *
      * @param type as TYPE returns it
+     * @param values the hash value, score or stream ID that each element was given
      */
-    record Stored(String type, List<String> elements, long expiresMillis) {}
+    public record Stored(String type, List<String> elements, Map<String, String> values, long expiresMillis) {}
 
     private final Map<String, Stored> keys;
     private final long nowMillis;
 
-    CollectionModel(Map<String, Stored> before, long logTimeMillis) {
+    public CollectionModel(Map<String, Stored> before, long logTimeMillis) {
         this.keys = new HashMap<>(before);
         this.nowMillis = logTimeMillis;
         keys.values().removeIf(stored -> stored.expiresMillis() <= logTimeMillis);
     }
 
-    Map<String, Stored> keys() {
+    public Map<String, Stored> keys() {
         return keys;
     }
 
-    List<String> run(List<String> command) {
+    public List<String> run(List<String> command) {
         String key = command.get(1);
         return switch (command.getFirst()) {
             case "DEL" -> number(keys.remove(key) == null ? 0 : 1);
             case "SET" -> {
-                keys.put(key, new Stored("string", List.of(), nowMillis + lastNumber(command)));
+                long expiresMillis = command.contains("PX") ? nowMillis + lastNumber(command) : Record.NEVER;
+                keys.put(key, new Stored("string", List.of(), Map.of(), expiresMillis));
                 yield OK;
             }
-            case "PEXPIRE" -> {
-                long expiresMillis = nowMillis + lastNumber(command);
-                keys.computeIfPresent(key, (_, old) -> new Stored(old.type(), old.elements(), expiresMillis));
+            case "PEXPIRE", "PEXPIREAT" -> {
+                long expiresMillis =
+                        (command.getFirst().equals("PEXPIRE") ? nowMillis : 0) + Long.parseLong(command.getLast());
+                keys.computeIfPresent(
+                        key, (_, old) -> new Stored(old.type(), old.elements(), old.values(), expiresMillis));
                 yield number(keys.containsKey(key) ? 1 : 0);
             }
             case "RENAME" -> store(command.get(2), Optional.ofNullable(keys.remove(key))) ? OK : List.of("ERR");
@@ -88,20 +96,30 @@ final class CollectionModel {
         if (!accepts(key, type)) {
             return WRONG_TYPE;
         }
-        Stored before = keys.getOrDefault(key, new Stored(type, List.of(), Record.NEVER));
+        Stored before = keys.getOrDefault(key, new Stored(type, List.of(), Map.of(), Record.NEVER));
         List<String> elements = new ArrayList<>(before.elements());
-        List<String> reply = change(command, elements);
+        Map<String, String> values = new HashMap<>(before.values());
+        List<String> reply = change(command, elements, values);
+        values.keySet().retainAll(new HashSet<>(elements));
         if (elements.isEmpty() && !(type.equals("stream") && keys.containsKey(key))) {
             keys.remove(key);
         } else {
-            keys.put(key, new Stored(type, elements, before.expiresMillis()));
+            keys.put(key, new Stored(type, elements, values, before.expiresMillis()));
         }
         return reply;
     }
 
-    private static List<String> change(List<String> command, List<String> elements) {
+    private static List<String> change(List<String> command, List<String> elements, Map<String, String> values) {
         List<String> given = command.stream().filter(CollectionCall::isElement).toList();
         int size = elements.size();
+        for (String element : given) {
+            switch (command.getFirst()) {
+                case "HSET" -> values.put(element, command.get(command.indexOf(element) + 1));
+                case "ZADD" -> values.put(element, command.get(command.indexOf(element) - 1));
+                case "XADD" -> values.put(element, command.get(2));
+                default -> {}
+            }
+        }
         return switch (command.getFirst()) {
             case "LPUSH" -> {
                 elements.addAll(0, given.reversed());
@@ -112,15 +130,17 @@ final class CollectionModel {
                 yield command.getFirst().equals("XADD") ? List.of() : number(elements.size());
             }
             case "HSET", "SADD", "ZADD" -> {
+                elements.removeAll(given);
                 elements.addAll(given);
                 elements.sort(null);
-                yield number(given.size());
+                yield number(elements.size() - size);
             }
             case "HDEL", "SREM", "ZREM" -> {
                 elements.removeAll(given);
                 yield number(size - elements.size());
             }
-            case "LPOP", "ZPOPMIN" -> removeFirst(elements, lastNumber(command));
+            case "XDEL" -> number(elements.removeIf(each -> command.getLast().equals(values.get(each))) ? 1 : 0);
+            case "LPOP", "ZPOPMIN" -> removeFirst(elements, command.size() > 2 ? lastNumber(command) : 1);
             case "RPOP" -> removeFirst(elements.reversed(), lastNumber(command));
             case "LTRIM" -> {
                 removeFirst(elements.reversed(), size - lastNumber(command) - 1);

@@ -144,8 +144,9 @@ final class CollectionWorkload {
                 });
         for (int i = type == Type.STREAM ? 1 : count; i > 0; i--) {
             String number = Long.toString(1_000_000 + ++elements);
-            String element =
-                    CollectionCall.ELEMENT_PREFIX + number + CollectionCall.PADDING.repeat(random.nextInt(MAX_PADDING));
+            String element = CollectionModel.ELEMENT_PREFIX
+                    + number
+                    + CollectionCall.PADDING.repeat(random.nextInt(MAX_PADDING));
             command.addAll(
                     switch (type) {
                         case HASH -> List.of(element, "value");

@@ -1,10 +1,12 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
+import io.quorate.api.Record;
 import io.quorate.cli.Pause;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Redis clients, one at each worker, that run the steps of a {@link CollectionModel} on their own keys and check every
+ * Redis clients, one at each worker, that run {@link CollectionSteps} on their own keys and check every
  * reply. A client starts again with new keys after a step with an unknown outcome.
  *
  * <p>Each step is a script that also increments a counter, so the counter in a cluster or a restore determines which
@@ -78,9 +80,9 @@ public final class CollectionClients implements AutoCloseable {
     }
 
     private void run(RedisConnection connection, Sequence sequence) throws IOException {
-        CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), farFutureMillis);
+        CollectionSteps model = new CollectionSteps(sequence.seed(), sequence.prefix(), farFutureMillis);
         while (!clients.isStopped()) {
-            CollectionModel.Step step = model.next();
+            CollectionSteps.Step step = model.next();
             String[] arguments = Stream.concat(
                             Stream.of("EVAL", SCRIPT, "1", sequence.prefix() + COUNTER), step.commands().stream())
                     .toArray(String[]::new);
@@ -120,7 +122,7 @@ public final class CollectionClients implements AutoCloseable {
                 violations.violation("%s has %d steps of %s instead of %d to %d"
                         .formatted(name, steps, sequence.prefix(), least, most));
             }
-            CollectionModel model = new CollectionModel(sequence.seed(), sequence.prefix(), farFutureMillis);
+            CollectionSteps model = new CollectionSteps(sequence.seed(), sequence.prefix(), farFutureMillis);
             for (int step = 0; step < steps; step++) {
                 model.next();
             }
@@ -144,13 +146,13 @@ public final class CollectionClients implements AutoCloseable {
         Map<String, String> state = new TreeMap<>();
         client.list(ListOptions.of(prefix).withValues()).forEach(key -> {
             String name = text(key.key()).substring(prefix.length());
-            if (!name.startsWith(CollectionModel.EXPIRING)) {
+            if (!name.startsWith(CollectionSteps.EXPIRING)) {
                 state.put(
                         name,
-                        CollectionModel.describe(
+                        CollectionSteps.describe(
                                 name,
                                 elements(client, key).stream(),
-                                key.expiresMillis().orElse(0)));
+                                key.expiresMillis().orElse(Record.NEVER)));
             }
         });
         return state;

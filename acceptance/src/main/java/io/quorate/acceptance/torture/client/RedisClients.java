@@ -1,9 +1,12 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.RedisConnection;
+import io.quorate.acceptance.torture.cluster.SecureRun;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.cli.Pause;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * worker, or the worker has retried for REDIS_TIMEOUT.
  */
 final class RedisClients implements AutoCloseable {
-    static final Duration REPLY_TIMEOUT = TorturedCluster.REDIS_TIMEOUT.multipliedBy(2);
+    private static final Duration REPLY_TIMEOUT = TorturedCluster.REDIS_TIMEOUT.multipliedBy(2);
 
     private static final List<String> REJECTIONS =
             List.of("-NOREPLICAS", "-TRYAGAIN", "-LOADING", "-MISCONF", "-NOAUTH", "-NOPERM");
@@ -45,13 +48,35 @@ final class RedisClients implements AutoCloseable {
     void start(String worker, int database, Session session) {
         threads.add(Thread.ofVirtual().name("redis-" + worker + "-" + database).start(() -> {
             for (int generation = 0; !stopped; generation++) {
-                try (RedisConnection connection = RedisConnection.open(cluster, worker, database, REPLY_TIMEOUT)) {
+                try (RedisConnection connection = connect(worker, database)) {
                     session.run(connection, generation);
                 } catch (IOException workerLost) {
                     Pause.millis(RETRY_MILLIS);
                 }
             }
         }));
+    }
+
+    /** Connects to a worker, authenticates if the run is secure, and selects the database. */
+    RedisConnection connect(String worker, int database) throws IOException {
+        Optional<SecureRun> secure = cluster.secure();
+        Socket socket =
+                secure.isPresent() ? secure.get().tls().getSocketFactory().createSocket() : new Socket();
+        RedisConnection connection = new RedisConnection(socket, cluster.redisAddress(worker), REPLY_TIMEOUT);
+        try {
+            if (secure.isPresent()) {
+                // While security is off this fails, and is not needed.
+                connection.call("AUTH", SecureRun.USER, SecureRun.PASSWORD);
+            }
+            String selected = connection.call("SELECT", Integer.toString(database));
+            if (!selected.equals("+OK")) {
+                throw new IOException("SELECT returned " + selected);
+            }
+            return connection;
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
     }
 
     boolean isStopped() {
@@ -64,8 +89,7 @@ final class RedisClients implements AutoCloseable {
             long sentNanos = System.nanoTime();
             String outcome = "unknown";
             try {
-                connection.send(1, arguments);
-                String reply = connection.read();
+                String reply = connection.call(arguments);
                 if (!reply.startsWith("-")) {
                     outcome = "applied";
                     return Optional.of(reply);

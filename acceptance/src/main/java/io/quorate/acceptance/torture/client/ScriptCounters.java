@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
@@ -44,13 +45,11 @@ public final class ScriptCounters implements AutoCloseable {
         }
     }
 
-    private final TorturedCluster cluster;
     private final Violations violations;
     private final Queue<Counter> counters = new ConcurrentLinkedQueue<>();
     private final RedisClients clients;
 
     public ScriptCounters(TorturedCluster cluster, Violations violations) {
-        this.cluster = cluster;
         this.violations = violations;
         this.clients = new RedisClients(cluster, violations);
     }
@@ -100,8 +99,7 @@ public final class ScriptCounters implements AutoCloseable {
     /** Checks the final value of every counter. The clients must be stopped and the cluster healthy. */
     public void check() {
         for (int database = 0; database < DATABASES; database++) {
-            try (RedisConnection connection =
-                    RedisConnection.open(cluster, RunPlan.WORKERS.getFirst(), database, RedisClients.REPLY_TIMEOUT)) {
+            try (RedisConnection connection = clients.connect(RunPlan.WORKERS.getFirst(), database)) {
                 for (Counter counter : counters) {
                     if (counter.database == database) {
                         connection.send(1, "EVAL_RO", READ, "1", counter.key);

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
@@ -29,7 +30,6 @@ public final class SharedQueue implements AutoCloseable {
 
     private static final long BURST_PAUSE_MILLIS = 3_000;
 
-    private final TorturedCluster cluster;
     private final Violations violations;
     private final RedisClients producers;
     private final RedisClients consumers;
@@ -38,7 +38,6 @@ public final class SharedQueue implements AutoCloseable {
     private final Set<String> popped = ConcurrentHashMap.newKeySet();
 
     public SharedQueue(TorturedCluster cluster, Violations violations) {
-        this.cluster = cluster;
         this.violations = violations;
         this.producers = new RedisClients(cluster, violations);
         this.consumers = new RedisClients(cluster, violations);
@@ -82,8 +81,7 @@ public final class SharedQueue implements AutoCloseable {
 
     /** Accounts for every job. The clients must be stopped and the cluster healthy. */
     public void check() {
-        try (RedisConnection connection =
-                RedisConnection.open(cluster, RunPlan.WORKERS.getFirst(), 0, RedisClients.REPLY_TIMEOUT)) {
+        try (RedisConnection connection = consumers.connect(RunPlan.WORKERS.getFirst(), 0)) {
             connection.send(1, "LRANGE", KEY, "0", "-1");
             received(connection.read());
         } catch (IOException e) {

@@ -1,19 +1,15 @@
 package io.quorate.acceptance.torture.cluster;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.cli.CommandFailedException;
-import io.quorate.cli.cluster.NodeProcess;
 import io.quorate.cli.cluster.Signals;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +29,7 @@ public final class NodeUnderTest {
     private final Path data;
     private final List<String> command;
     private final Consumer<String> onUnexpectedExit;
-    private @Nullable Process process;
+    private @Nullable ChildProcess process;
     private boolean exitRequested;
     private boolean exitAllowed;
     private long exitAllowedUntilNanos;
@@ -64,29 +60,19 @@ public final class NodeUnderTest {
         }
         try {
             Files.createDirectories(directory);
-            Process started = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectInput(new File("/dev/null"))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                    .start();
+            ChildProcess started = new ChildProcess(id, new ProcessBuilder(command), log());
             process = started;
             exitRequested = false;
             exitAllowed = false;
             exitAllowedUntilNanos = System.nanoTime();
-            Files.writeString(directory.resolve("process.json"), MAPPER.writeValueAsString(describe(started)) + "\n");
-            var _ = started.onExit().thenAccept(this::onExit);
+            Files.writeString(directory.resolve("process.json"), MAPPER.writeValueAsString(started.identity()) + "\n");
+            var _ = started.process().onExit().thenRun(() -> onExit(started));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private NodeProcess describe(Process started) {
-        long startMillis =
-                started.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
-        return new NodeProcess(started.pid(), startMillis, command);
-    }
-
-    private void onExit(Process exited) {
+    private void onExit(ChildProcess exited) {
         synchronized (this) {
             if (exitRequested || exitAllowed || !exited.equals(process)) {
                 return;
@@ -98,21 +84,21 @@ public final class NodeUnderTest {
             // Report the exit only once.
             exitRequested = true;
         }
-        onUnexpectedExit.accept(
-                id + " exited unexpectedly with code " + exited.exitValue() + "; last log line: " + lastLine());
+        onUnexpectedExit.accept(id + " exited unexpectedly with code "
+                + exited.process().exitValue() + "; last log line: " + exited.lastLine());
     }
 
     synchronized boolean isRunning() {
-        Process current = process;
-        return current != null && current.isAlive();
+        ChildProcess current = process;
+        return current != null && current.process().isAlive();
     }
 
     /** Sends SIGKILL without waiting for the exit. */
     synchronized void beginKill() {
-        Process current = process;
+        ChildProcess current = process;
         if (current != null) {
             exitRequested = true;
-            current.destroyForcibly();
+            current.process().destroyForcibly();
         }
     }
 
@@ -130,22 +116,21 @@ public final class NodeUnderTest {
 
     /** Shuts the process down gracefully and returns whether it exited in time. */
     public boolean stop() {
-        Optional<NodeProcess> running = current();
         synchronized (this) {
             exitRequested = true;
         }
-        running.ifPresent(each -> signal(each, Signals.Signal.TERM));
+        signal(Signals.Signal.TERM);
         boolean inTime = awaitExit(STOP_TIMEOUT);
         kill();
         return inTime;
     }
 
     public void pause() {
-        current().ifPresent(each -> signal(each, Signals.Signal.STOP));
+        signal(Signals.Signal.STOP);
     }
 
     public void resume() {
-        current().ifPresent(each -> signal(each, Signals.Signal.CONT));
+        signal(Signals.Signal.CONT);
     }
 
     /** Allows the process to exit without causing a violation. */
@@ -160,30 +145,24 @@ public final class NodeUnderTest {
         start();
     }
 
-    private synchronized Optional<NodeProcess> current() {
-        Process running = process;
-        return running != null && running.isAlive() ? Optional.of(describe(running)) : Optional.empty();
-    }
-
-    private static void signal(NodeProcess process, Signals.Signal signal) {
+    private void signal(Signals.Signal signal) {
+        ChildProcess current = current();
         try {
-            Signals.send(process, signal);
+            if (current != null) {
+                Signals.send(current.identity(), signal);
+            }
         } catch (CommandFailedException ended) {
             // The process has already exited, which the caller will notice.
         }
     }
 
     private boolean awaitExit(Duration timeout) {
-        Process current;
-        synchronized (this) {
-            current = process;
-        }
-        try {
-            return current == null || current.waitFor(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        ChildProcess current = current();
+        return current == null || current.awaitExit(timeout);
+    }
+
+    private synchronized @Nullable ChildProcess current() {
+        return process;
     }
 
     /** Deletes the data directory's contents. The process must be stopped. */
@@ -220,17 +199,5 @@ public final class NodeUnderTest {
 
     Path log() {
         return directory.resolve("log.txt");
-    }
-
-    private String lastLine() {
-        try {
-            List<String> lines = Files.readString(log(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .toList();
-            return lines.isEmpty() ? "nothing" : lines.getLast();
-        } catch (IOException unreadable) {
-            return "(unreadable)";
-        }
     }
 }

@@ -55,6 +55,7 @@ public final class FaultScheduler {
     private final Violations violations;
     private final Consumer<String> events;
     private final List<FaultReport> reports = new ArrayList<>();
+    private final Set<FaultType> injected = EnumSet.noneOf(FaultType.class);
 
     public FaultScheduler(
             FaultInjector faults,
@@ -97,6 +98,8 @@ public final class FaultScheduler {
         ActiveFault first = faults.inject(kind, random, Set.of());
         events.accept(first.what());
         Optional<ActiveFault> second = second(first, random);
+        injected.add(kind);
+        second.ifPresent(other -> injected.add(other.kind()));
         Set<String> affectedNodes = new TreeSet<>(first.affected());
         second.ifPresent(other -> affectedNodes.addAll(other.affected()));
         workload.avoid(affectedNodes);
@@ -191,6 +194,11 @@ public final class FaultScheduler {
                 (healedNanos - fromNanos) / 1_000_000,
                 (healthyNanos - healedNanos) / 1_000_000,
                 gaps);
+    }
+
+    /** Returns the fault types that have not been injected, either alone or together with another. */
+    public List<FaultType> notInjected() {
+        return kinds.stream().filter(kind -> !injected.contains(kind)).toList();
     }
 
     /** Returns the faults injected so far. */

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.machine;
 
+import io.quorate.acceptance.harness.SystemCommand;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

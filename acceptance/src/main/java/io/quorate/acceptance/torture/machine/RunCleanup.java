@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.machine;
 
+import io.quorate.acceptance.harness.SystemCommand;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.Signals;

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.torture.machine;
 
+import io.quorate.acceptance.harness.SystemCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

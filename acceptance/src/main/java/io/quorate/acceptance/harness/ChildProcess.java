@@ -1,6 +1,7 @@
-package io.quorate.benchmarks.stores;
+package io.quorate.acceptance.harness;
 
 import io.quorate.cli.Pause;
+import io.quorate.cli.cluster.NodeProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,47 +9,64 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** A server process started by the benchmark, and its descendants. */
-final class ServerProcess implements AutoCloseable {
+/** A process that writes its output to a log file. Thread-safe. */
+public final class ChildProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 50;
 
     private final String name;
     private final Process process;
     private final Path log;
+    private final NodeProcess identity;
 
-    /**
-     * Starts a server.
-     *
-     * @param directory an existing working directory, which receives the output as {@code NAME.log}
-     */
-    ServerProcess(String name, Path directory, List<String> command) {
+    /** Starts the process with this JVM as its JAVA_HOME, and appends its output to the log. */
+    public ChildProcess(String name, ProcessBuilder builder, Path log) {
         this.name = name;
-        this.log = directory.resolve(name + ".log");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
+        this.log = log;
+        builder.redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"))
-                .redirectOutput(log.toFile());
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         try {
             this.process = builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        long startMillis =
+                process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+        this.identity = new NodeProcess(process.pid(), startMillis, builder.command());
+    }
+
+    public Process process() {
+        return process;
+    }
+
+    /** Returns what identifies the process even after its PID has been reused. */
+    public NodeProcess identity() {
+        return identity;
+    }
+
+    /** Returns whether the process exited within the timeout. */
+    public boolean awaitExit(Duration timeout) {
+        try {
+            return process.waitFor(timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /**
-     * Waits until the server is ready.
+     * Waits until the process is ready.
      *
      * @throws IllegalStateException if it exits or the timeout expires
      */
-    void await(Duration timeout, BooleanSupplier ready) {
+    public void await(Duration timeout, BooleanSupplier ready) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!ready.getAsBoolean()) {
             if (!process.isAlive()) {
@@ -62,50 +80,40 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Waits for a successful exit, and throws {@link IllegalStateException} otherwise. */
-    void awaitSuccess(Duration timeout) {
-        process.onExit()
-                .completeOnTimeout(process, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        if (process.isAlive() || process.exitValue() != 0) {
+    public void awaitSuccess(Duration timeout) {
+        if (!awaitExit(timeout) || process.exitValue() != 0) {
             throw new IllegalStateException("%s failed: %s".formatted(name, lastLine()));
         }
     }
 
-    Path directory() {
+    public Path directory() {
         return log.resolveSibling("");
     }
 
-    String output() {
+    public String output() {
         try {
-            return Files.readString(log, StandardCharsets.UTF_8);
+            return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             return "";
         }
     }
 
-    private String lastLine() {
+    public String lastLine() {
         return output().lines().filter(line -> !line.isBlank()).reduce("nothing", (before, line) -> line);
     }
 
     /** Returns the process, followed by its current descendants. */
-    List<ProcessHandle> processes() {
+    public List<ProcessHandle> processes() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList();
     }
 
-    /** Shuts the server down gracefully, or forcibly after a timeout, and then kills any remaining descendants. */
+    /** Shuts the process down gracefully, or forcibly after a timeout, and then kills any remaining descendants. */
     @Override
     public void close() {
         List<ProcessHandle> own = processes();
         process.destroy();
-        try {
-            if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-        }
+        awaitExit(STOP_TIMEOUT);
         own.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.acceptance.torture.machine;
+package io.quorate.acceptance.harness;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs an operating system command with a timeout. */
-final class SystemCommand {
+public final class SystemCommand {
     private static final long TIMEOUT_SECONDS = 10;
 
     private SystemCommand() {}
@@ -20,10 +20,10 @@ final class SystemCommand {
      *
      * @param output stdout and stderr, trimmed
      */
-    record ExitResult(int exitCode, String output) {}
+    public record ExitResult(int exitCode, String output) {}
 
     /** Runs the command. The exit code is 127 if it is not installed. */
-    static ExitResult run(String... command) {
+    public static ExitResult run(String... command) {
         try {
             Process process = new ProcessBuilder(List.of(command))
                     .redirectErrorStream(true)
@@ -44,7 +44,7 @@ final class SystemCommand {
     }
 
     /** Runs the command and throws if it does not succeed. */
-    static void runOrThrow(String... command) {
+    public static void runOrThrow(String... command) {
         ExitResult result = run(command);
         if (result.exitCode() != 0) {
             throw new IllegalStateException("'" + String.join(" ", command) + "' failed: " + result.output());
@@ -52,7 +52,7 @@ final class SystemCommand {
     }
 
     /** Throws {@link IllegalStateException} if the program is not on the PATH. */
-    static void requireProgram(String name) {
+    public static void requireProgram(String name) {
         String path = System.getenv("PATH");
         if (path == null
                 || Arrays.stream(path.split(File.pathSeparator))
@@ -61,7 +61,7 @@ final class SystemCommand {
         }
     }
 
-    static boolean isRoot() {
+    public static boolean isRoot() {
         try {
             return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
         } catch (IOException | UnsupportedOperationException | IllegalArgumentException otherSystem) {

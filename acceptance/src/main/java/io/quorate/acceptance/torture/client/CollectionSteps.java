@@ -1,0 +1,150 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.acceptance.harness.RedisConnection;
+import io.quorate.simulation.client.CollectionModel;
+import io.quorate.simulation.client.CollectionModel.Stored;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The random steps of one client on collections of every type, and their results. They are determined by the seed. */
+final class CollectionSteps {
+    /** The name prefix of keys that expire during the run, and are therefore not compared. */
+    static final String EXPIRING = "expiring";
+
+    private static final List<String> TYPES = List.of("hash", "list", "set", "zset", "stream");
+    private static final int MAX_ELEMENTS_PER_STEP = 30;
+    private static final int NAMES = 500;
+
+    /** Makes a few elements fill a page. */
+    private static final String PADDING = "-" + "x".repeat(40);
+
+    /** @param reply the replies to all commands, as {@link RedisConnection#read} returns an array */
+    record Step(List<String> commands, String reply) {}
+
+    private final SplittableRandom random;
+    private final String prefix;
+    private final long farFutureMillis;
+    private final CollectionModel model = new CollectionModel(Map.of(), 0);
+    private final List<String> commands = new ArrayList<>();
+    private final List<String> replies = new ArrayList<>();
+    private int serial;
+
+    /** @param farFutureMillis a time after the end of the run */
+    CollectionSteps(long seed, String prefix, long farFutureMillis) {
+        this.random = new SplittableRandom(seed);
+        this.prefix = prefix;
+        this.farFutureMillis = farFutureMillis;
+    }
+
+    Step next() {
+        commands.clear();
+        replies.clear();
+        String type = TYPES.get(random.nextInt(TYPES.size()));
+        String key = prefix + type;
+        String old = prefix + "old-" + type;
+        switch (model.keys().containsKey(key) ? random.nextInt(30) : -1) {
+            case 0 -> send("DEL", key);
+            case 1 -> send("RENAME", key, old);
+            case 2 -> send("COPY", key, old, "REPLACE");
+            case 3 -> send("SET", old, "string");
+            case 4 -> send("PEXPIREAT", key, Long.toString(farFutureMillis + serial));
+            case 5 -> {
+                String expiring = prefix + EXPIRING + type;
+                send("RENAME", key, expiring);
+                send("PEXPIRE", expiring, Integer.toString(random.nextInt(1, 3_000)));
+                model.keys().remove(expiring);
+            }
+            case 6, 7, 8, 9, 10, 11, 12, 13 -> repeat(() -> remove(key));
+            default -> repeat(() -> add(type));
+        }
+        return new Step(List.copyOf(commands), replies.toString());
+    }
+
+    private void repeat(Runnable change) {
+        for (int left = random.nextInt(MAX_ELEMENTS_PER_STEP); left >= 0; left--) {
+            change.run();
+        }
+    }
+
+    private void add(String type) {
+        String number = Integer.toString(++serial);
+        String element = CollectionModel.ELEMENT_PREFIX + (isOrdered(type) ? serial : random.nextInt(NAMES)) + PADDING;
+        String key = prefix + type;
+        switch (type) {
+            case "hash" -> send("HSET", key, element, number);
+            case "list" -> send("RPUSH", key, element);
+            case "set" -> send("SADD", key, element);
+            case "zset" -> send("ZADD", key, number, element);
+            default -> send("XADD", key, number + "-0", "field", element);
+        }
+    }
+
+    /** Leaves one element, so that the key stays. */
+    private void remove(String key) {
+        Stored stored = Objects.requireNonNull(model.keys().get(key));
+        if (stored.elements().size() > 1) {
+            String element =
+                    stored.elements().get(random.nextInt(stored.elements().size()));
+            switch (stored.type()) {
+                case "hash" -> send("HDEL", key, element);
+                case "list" -> send("LPOP", key);
+                case "set" -> send("SREM", key, element);
+                case "zset" -> send("ZREM", key, element);
+                default ->
+                    send("XDEL", key, Objects.requireNonNull(stored.values().get(element)));
+            }
+        }
+    }
+
+    private void send(String... command) {
+        commands.add(String.join(" ", command));
+        List<String> reply = model.run(List.of(command));
+        replies.add(
+                switch (command[0]) {
+                    case "XADD" -> command[2];
+                    case "LPOP" -> reply.getFirst();
+                    case "SET", "RENAME" -> "+" + reply.getFirst();
+                    default -> ":" + reply.getFirst();
+                });
+    }
+
+    /** Returns the {@linkplain #describe description} of each key, by its name without the prefix. */
+    Map<String, String> state() {
+        Map<String, String> state = new TreeMap<>();
+        model.keys()
+                .forEach((key, stored) -> state.put(
+                        key.substring(prefix.length()), describe(key, texts(stored), stored.expiresMillis())));
+        return state;
+    }
+
+    private static Stream<String> texts(Stored stored) {
+        Stream<String> elements = stored.elements().stream();
+        return switch (stored.type()) {
+            case "string" -> Stream.of("string");
+            case "hash", "zset" ->
+                elements.map(each -> each + " " + stored.values().get(each));
+            case "stream" -> elements.map(each -> stored.values().get(each) + " field " + each);
+            default -> elements;
+        };
+    }
+
+    private static boolean isOrdered(String name) {
+        return name.endsWith("list") || name.endsWith("stream");
+    }
+
+    /**
+     * Returns a canonical description of a key.
+     *
+     * @param expiresMillis {@code Record.NEVER} without a TTL
+     */
+    static String describe(String name, Stream<String> elements, long expiresMillis) {
+        return (isOrdered(name) ? elements : elements.sorted())
+                .collect(Collectors.joining(",", "", " until " + expiresMillis));
+    }
+}
