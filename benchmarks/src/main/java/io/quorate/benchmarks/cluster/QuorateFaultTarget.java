@@ -4,11 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.QuorateStore;
-import io.quorate.benchmarks.stores.StoreKind;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.Signals.Signal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class QuorateFaultTarget implements FaultTarget {
 
     /** Starts the cluster. */
     public QuorateFaultTarget(Workspace workspace) {
-        cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        cluster = new QuorateStore(workspace, WORKERS, "--processes");
         probe = new ClusterProbe(cluster.controller());
         control = new ClusterControl(new ClusterDirectory(cluster.data()));
     }
@@ -66,6 +66,7 @@ public final class QuorateFaultTarget implements FaultTarget {
     public void signal(int server, Signal signal) {
         try {
             switch (signal) {
+                case TERM -> control.stop(id(server));
                 case KILL -> control.kill(id(server));
                 case STOP -> control.pause(id(server));
                 case CONT -> control.resume(id(server));

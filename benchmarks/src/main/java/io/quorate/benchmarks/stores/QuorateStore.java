@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.stores;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.CodecFactory;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.LoadGenerator;
@@ -16,14 +17,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A controller and workers, as {@code quorate up} starts them. */
 public final class QuorateStore implements Store {
-    /** The JVM's default inlining limits. */
-    private static final String JVM_DEFAULTS = "-XX:MaxInlineLevel=15 -XX:InlineSmallCode=2500 -XX:FreqInlineSize=325";
 
     /** Thousands of partitions take a while to start. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
@@ -37,25 +35,23 @@ public final class QuorateStore implements Store {
 
     private final Workspace workspace;
     private final int workers;
-    private final StoreKind kind;
     private final Path launcher;
     private final String javaOptions;
     private final List<String> flags;
     private final int port;
     private final Path data;
     private final LoadGenerator generator;
-    private ServerProcess process;
+    private ChildProcess process;
     private long startupNanos;
 
     /**
      * Starts a cluster and waits until it is ready.
      *
      * @param workers 1 to 18
-     * @param kind a Quorate configuration; the nodes also inherit QUORATE_JAVA_OPTS
      * @param flags additional flags for {@code quorate up}
      */
-    public QuorateStore(Workspace workspace, int workers, StoreKind kind, String... flags) {
-        this(workspace, workers, kind, script(), kind == StoreKind.TUNED ? JVM_DEFAULTS : "", flags);
+    public QuorateStore(Workspace workspace, int workers, String... flags) {
+        this(workspace, workers, script(), "", flags);
     }
 
     /**
@@ -64,13 +60,12 @@ public final class QuorateStore implements Store {
      * @param launcher the build's {@code bin/quorate}
      * @param javaOptions JVM options, which precede those of QUORATE_JAVA_OPTS
      */
-    QuorateStore(Workspace workspace, int workers, StoreKind kind, Path launcher, String javaOptions, String... flags) {
+    QuorateStore(Workspace workspace, int workers, Path launcher, String javaOptions, String... flags) {
         if (workers < 1 || workers > MAX_WORKERS) {
             throw new IllegalStateException("The number of workers must be between 1 and " + MAX_WORKERS + ".");
         }
         this.workspace = workspace;
         this.workers = workers;
-        this.kind = kind;
         this.launcher = launcher;
         this.javaOptions = javaOptions;
         this.flags = List.of(flags);
@@ -80,9 +75,9 @@ public final class QuorateStore implements Store {
         this.process = start();
     }
 
-    private ServerProcess start() {
+    private ChildProcess start() {
         long startNanos = System.nanoTime();
-        ServerProcess started = workspace.start("quorate", command());
+        ChildProcess started = workspace.start("quorate", command());
         started.await(READY_TIMEOUT, () -> started.output().contains("\"event\":\"ready\""));
         startupNanos = System.nanoTime() - startNanos;
         return started;
@@ -143,10 +138,7 @@ public final class QuorateStore implements Store {
                 "--port=" + port,
                 "--data=" + data,
                 "--output=json");
-        Stream<String> modeFlags = kind == StoreKind.QUORATE ? Stream.of() : Stream.of("--processes");
-        return Stream.of(baseCommand, modeFlags, flags.stream())
-                .flatMap(Function.identity())
-                .toList();
+        return Stream.concat(baseCommand, flags.stream()).toList();
     }
 
     /** Returns the launcher of the distribution on this program's class path. */
@@ -198,18 +190,22 @@ public final class QuorateStore implements Store {
     public LoadGenerator throughLiveWorkers() {
         IntStream live = IntStream.rangeClosed(1, workers)
                 .filter(worker ->
-                        Probe.redis(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
+                        RedisStore.probe(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
         return generator.withRouting(some(live, REDIS_OFFSET), redis());
     }
 
     @Override
-    public LoadGenerator generator(Subject subject) {
-        return switch (subject) {
-            case LEADER ->
-                generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
-            case HTTP -> generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
-            default -> generator;
-        };
+    public LoadGenerator generator() {
+        return generator;
+    }
+
+    /** Returns a generator that sends each request to the leader of its key. */
+    LoadGenerator viaLeaders() {
+        return generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
+    }
+
+    LoadGenerator viaHttp() {
+        return generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
     }
 
     @Override
