@@ -19,9 +19,6 @@ const POLL_MILLIS = 5_000;
 /** Most urgent first. */
 const TONES = ["bad", "warn", "busy"];
 
-/** Below this feature level, the controllers do not poll the workers. */
-const STATISTICS_LEVEL = 4;
-
 /**
  * @typedef {{ atMillis: number, requests: number, errors: number, p50Micros: number, p99Micros: number, maxMicros: number,
  *   unreported: number }} Point
@@ -139,8 +136,7 @@ function Traffic({ polled }) {
   /** @type {{ time: string, kind: string, who: string }[]} */
   const recent = usePoll(events, POLL_MILLIS).value ?? [];
   const marks = recent.filter(({ kind }) => kind === "suspected").map(({ time, who }) => ({ atMillis: Date.parse(time), label: who }));
-  const hint = overview && overview.level < STATISTICS_LEVEL ? "Available once every node runs release 0.3.0"
-    : overview?.points.length === 0 ? "The first point takes a few seconds" : "HTTP and Redis, up to one hour";
+  const hint = overview?.points.length === 0 ? "The first point takes a few seconds" : "HTTP and Redis, up to one hour";
   return html`<${Card} title="Traffic" name="traffic" aside=${html`<p class="hint">${hint}</p>`}>
     <${PollStatus} polled=${polled} />
     ${overview && html`<div class="charts">

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Three controllers and four workers, each a separate process that may run a different distribution. */
 public final class MixedReleaseCluster implements AutoCloseable {
     public static final List<String> ALL = List.of("c1", "c2", "c3", "w1", "w2", "w3", "w4");
-    public static final String JOINER = "c9";
+    public static final int PARTITIONS = 8;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -39,12 +40,26 @@ public final class MixedReleaseCluster implements AutoCloseable {
     private final Path certificates;
     private final boolean strict;
     private final Thread atExit = new Thread(() -> running.values().forEach(Process::destroyForcibly));
-    private final Map<String, Path> distributions = new ConcurrentHashMap<>();
     private volatile String restarting = "";
 
-    /** Starts all nodes from this distribution, with the certificates in a directory. */
-    public MixedReleaseCluster(Path dist, Path certificates) {
-        this(dist, certificates, false);
+    /** Starts all nodes from this distribution, with new certificates. */
+    public static MixedReleaseCluster of(Path dist) throws Exception {
+        Path certificates = Quorate.freshDirectory("mixed-tls");
+        CertificateAuthority authority = CertificateAuthority.create("Test", Duration.ofDays(60));
+        for (String id : ALL) {
+            certify(certificates, id, authority, authority);
+        }
+        return new MixedReleaseCluster(dist, certificates, false);
+    }
+
+    /** Returns the distribution of a release, which is built on first use. */
+    public static Path released(String commit) throws IOException, InterruptedException {
+        Process build = new ProcessBuilder("../quorate", "--released", commit)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String directory = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        assertThat(build.waitFor()).isZero();
+        return Path.of(directory);
     }
 
     /** @param strict whether they required TLS before they were stopped */
@@ -79,7 +94,6 @@ public final class MixedReleaseCluster implements AutoCloseable {
         builder.environment().put("TLS_DIR", certificates.toString());
         // Seven processes share the machine with other tests, so a leader transfer can exceed the default.
         builder.environment().put("REQUEST_TIMEOUT", "30");
-        distributions.put(id, dist);
         try {
             if (strict) {
                 Files.createDirectories(directory.resolve(id).resolve(".quorate"));
@@ -92,21 +106,10 @@ public final class MixedReleaseCluster implements AutoCloseable {
     }
 
     private List<String> flags(String id) {
-        if (id.equals(JOINER)) {
-            return List.of("--join", "yes");
-        }
-        return id.startsWith("c")
-                ? List.of("--controllers", group("%s@127.0.0.1:%d:%d"), "--partitions", "8")
-                : List.of("--controller", group("http://127.0.0.1:%2$d"));
-    }
 
-    /** Starts an additional controller that waits to be added, and returns its address. */
-    public String startJoiner(Path dist) {
-        running.put(JOINER, start(JOINER, dist));
-        await(JOINER + " responds")
-                .atMost(TIMEOUT)
-                .until(() -> !get(JOINER, "/health").isEmpty());
-        return address(JOINER);
+        return id.startsWith("c")
+                ? List.of("--controllers", group("%s@127.0.0.1:%d:%d"), "--partitions", Integer.toString(PARTITIONS))
+                : List.of("--controller", group("http://127.0.0.1:%2$d"));
     }
 
     private java.io.File output(String id) {
@@ -124,7 +127,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
 
     private int port(String id) {
         int number = Integer.parseInt(id.substring(1));
-        return id.startsWith("w") || id.equals(JOINER) ? port + number : port + (number - 1) * 100;
+        return id.startsWith("w") ? port + number : port + (number - 1) * 100;
     }
 
     public String address(String id) {
@@ -140,11 +143,6 @@ public final class MixedReleaseCluster implements AutoCloseable {
         return get(id, "/health").path("ready").asBoolean(false);
     }
 
-    /** Whether a node was last started from this distribution. Thread-safe. */
-    public boolean runs(String id, Path dist) {
-        return dist.equals(distributions.get(id));
-    }
-
     /** Whether {@link #replace} is running for this node. Thread-safe. */
     public boolean isRestarting(String id) {
         return restarting.equals(id);
@@ -157,6 +155,31 @@ public final class MixedReleaseCluster implements AutoCloseable {
         running.put(id, start(id, dist));
         awaitHealthy();
         restarting = "";
+    }
+
+    /** Kills a node if it is running, and starts it from this distribution without waiting. */
+    public void restart(String id, Path dist) {
+        kill(id);
+        running.put(id, start(id, dist));
+    }
+
+    public void kill(String id) {
+        Process process = running.remove(id);
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** Runs a subcommand that must succeed. Waits out an election, which a busy machine can cause at any time. */
+    public void run(String... command) {
+        Quorate.Ended done = await("an active controller")
+                .atMost(TIMEOUT.multipliedBy(3))
+                .until(
+                        () -> Quorate.run(Map.of("CONTROLLER", address("c1")), List.of(command)),
+                        ended -> !ended.output().contains("No controller is active"));
+        assertThat(done.exitCode())
+                .as("%s: %s", List.of(command), done.output())
+                .isZero();
     }
 
     private void stop(String id) {
@@ -179,24 +202,27 @@ public final class MixedReleaseCluster implements AutoCloseable {
         Process process = start(id, dist);
         running.put(id, process);
         await(id + " exits").atMost(TIMEOUT).until(() -> !process.isAlive());
+        running.remove(id);
+        return printed(id);
+    }
+
+    public String printed(String id) throws IOException {
         return Files.readString(output(id).toPath());
     }
 
     /** Waits until a node has printed the text. */
     public void awaitPrinted(String id, String text) {
-        await(id + " prints " + text)
-                .atMost(TIMEOUT)
-                .until(() -> Files.readString(output(id).toPath()).contains(text));
+        await(id + " prints " + text).atMost(TIMEOUT).until(() -> printed(id).contains(text));
     }
 
-    /** Waits until every node is ready and every partition has a leader and all its replicas. */
+    /** Waits until every running node is ready and every partition has a leader and all its replicas. */
     public void awaitHealthy() {
         await("all nodes are up and every partition is healthy").atMost(TIMEOUT).untilAsserted(() -> {
-            for (String id : ALL) {
+            for (String id : running.keySet()) {
                 assertThat(isReady(id)).as(id).isTrue();
             }
             JsonNode summary = get("c1", "/partitions").path("summary");
-            assertThat(summary.path("partitions").asInt(0)).isEqualTo(8);
+            assertThat(summary.path("partitions").asInt(0)).isEqualTo(PARTITIONS);
             assertThat(List.of("underReplicated", "leaderless", "moving"))
                     .as("summary %s", summary)
                     .allMatch(each -> summary.path(each).asInt(-1) == 0);

@@ -3,6 +3,7 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.DynamicCluster;
+import io.quorate.core.cluster.FeatureLevel;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -38,12 +39,12 @@ class ReplacementIT {
     }
 
     @Test
-    void an_initial_controller_that_never_started_is_reported_and_replaced_before_any_worker_joins() {
+    void an_initial_controller_that_never_started_is_replaced_before_any_worker_joins() {
         try (DynamicCluster machines = new DynamicCluster(List.of("c1", "c2", "c4"))) {
             machines.awaitAnswer("c1", "/health", "\"id\":\"c3\"");
             machines.awaitAnswer("c4", "/health", "\"id\":\"c4\"");
 
-            assertThat(machines.run(2, "drain", "w1")).contains("c3 is not responding", "quorate controller remove c3");
+            machines.awaitAnswer("c1", "/health", "\"clusterLevel\":" + FeatureLevel.V0_3);
             assertThat(machines.run(0, "controller", "replace", "c3", machines.address("c4")))
                     .contains("c4")
                     .doesNotContain("c3");

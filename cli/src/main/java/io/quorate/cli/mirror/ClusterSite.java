@@ -18,7 +18,7 @@ import io.quorate.client.BulkResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
-import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.transfer.StagingKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
     private static JsonNode health(AdminClient controllers) throws RequestFailedException {
         JsonNode health = controllers.json("/health");
         if (!health.path("active").asBoolean(false)
-                || health.path("clusterLevel").asInt(0) < ClusterMap.REGIONS_LEVEL) {
+                || health.path("clusterLevel").asInt(0) < FeatureLevel.V0_2) {
             throw RequestFailedException.notApplied(
                     Problem.NOT_READY,
                     "The cluster of " + health.path("address").asString("a controller")

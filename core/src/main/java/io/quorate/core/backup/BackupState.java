@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 public record BackupState(long version, Optional<BackupPlan> plan, Optional<Restore> restore, List<Long> tokens) {
     public static final int MAX_TOKENS = 256;
 
-    /** The feature level that backups require. */
-    public static final int LEVEL = 3;
-
     public static final BackupState NONE = new BackupState(0, Optional.empty(), Optional.empty(), List.of());
 
     public BackupState withPlan(Optional<BackupPlan> next) {

@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param writeQuorum W for new configurations
  * @param routes by partition; a partition is absent until it has a configuration
  * @param workers the addresses of the registered workers, by ID
- * @param regions the regions of the workers that have one, by ID; empty below {@link #REGIONS_LEVEL}
+ * @param regions the regions of the workers that have one, by ID
  */
 public record ClusterMap(
         long version,
@@ -27,8 +27,6 @@ public record ClusterMap(
         Map<Integer, PartitionRoute> routes,
         Map<String, WorkerAddress> workers,
         Map<String, String> regions) {
-    /** The feature level from which workers receive regions and read from each other's replicas. */
-    public static final int REGIONS_LEVEL = 3;
 
     /** The map of a worker that has not yet reached a controller. */
     public static final ClusterMap EMPTY = new ClusterMap(0, Optional.empty(), 0, 0, 0, Map.of(), Map.of());

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public final class StoredCollection {
 
     /** The content type of the value that stands for a collection in reads, listings and watches. */
-    public static final String SUMMARY_TYPE = CollectionSummary.CONTENT_TYPE;
+    private static final String SUMMARY_TYPE = CollectionSummary.CONTENT_TYPE;
 
     private static final int VERSION = 1;
 

@@ -137,7 +137,7 @@ final class ActiveController {
                 recoveredMillis,
                 settings.heartbeatTimeoutMillis(),
                 now);
-        this.admission = new Admission(state, workers, settings, staleDisks, salvage::isRequired);
+        this.admission = new Admission(state, workers, settings, staleDisks, rules, salvage::isRequired);
         this.registrations = new PendingRegistrations(state, admission);
         this.reports = new ReportProcessor(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
@@ -160,7 +160,7 @@ final class ActiveController {
     }
 
     RoundId round(Now now) {
-        return new RoundId(state.level() < FeatureLevel.V0_3 ? 0 : epoch, now.monotonicNanos());
+        return new RoundId(epoch, now.monotonicNanos());
     }
 
     long epoch() {
@@ -208,6 +208,14 @@ final class ActiveController {
                     effects.accept(new Log(Severity.WARNING, wait.reason()));
                 }
                 effects.accept(new HeartbeatReply(requestId, new NotReady(wait.reason())));
+            }
+            case Verdict.TooOld(String reason) -> {
+                WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
+                if (!tracker.software.equals(heartbeat.software())) {
+                    tracker.software = heartbeat.software();
+                    effects.accept(new Log(Severity.WARNING, reason));
+                }
+                effects.accept(new HeartbeatReply(requestId, new NotReady(reason)));
             }
             case Verdict.Reject reject -> {
                 effects.accept(new Log(Severity.WARNING, reject.rejection().detail()));
@@ -257,7 +265,8 @@ final class ActiveController {
                         !tracker.fullReport,
                         salvage.isRequired() ? Optional.empty() : mapSender.mapIfOutdated(tracker, now),
                         access(heartbeat),
-                        state.level())));
+                        state.level(),
+                        upgrades.levelProblem(FeatureLevel.V0_3))));
     }
 
     /**
@@ -358,7 +367,7 @@ final class ActiveController {
             effects.accept(new ControllerEffect.Connect(state.addresses()));
             registrations.applied((requestId, heartbeat) -> acceptHeartbeat(requestId, heartbeat, now, effects));
         }
-        if (changes.accessChanged()) {
+        if (changes.accessChanged() || changes.levelChanged()) {
             effects.accept(new ControllerEffect.RequestHeartbeats(
                     List.copyOf(state.workers().keySet())));
         }
@@ -386,7 +395,7 @@ final class ActiveController {
     void flush(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
         if (!salvage.isRequired()) {
             partitions.sendDirectives(now, outbox);
-            outbox.flush(state.level() < FeatureLevel.V0_3 ? RoundId.NONE : round(now), effects);
+            outbox.flush(round(now), effects);
             mapSender.send(now, effects);
         }
         if (inFlight.isEmpty() && proposalBackoff.due(now)) {
@@ -404,6 +413,10 @@ final class ActiveController {
             drains.request().propose(batch);
         } else if (state.cluster().isEmpty()) {
             batch.add(new ClusterCreated(newCluster, initialSettings()));
+            // Every node that may join supports this level, so a new cluster does not wait for their reports.
+            if (rules.oldestPeerLevel() > state.level()) {
+                batch.add(new MetadataRecord.LevelRaised(rules.oldestPeerLevel()));
+            }
         } else {
             registrations.propose(now, batch, effects);
             settingRequests.propose(batch, effects);

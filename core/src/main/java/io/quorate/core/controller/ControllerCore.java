@@ -292,8 +292,8 @@ public final class ControllerCore {
     }
 
     /**
-     * Returns why the membership change is not allowed; empty if it is. An unreachable controller that is being removed
-     * does not block the feature level, or a controller that was never started could not be removed.
+     * Returns why the membership change is not allowed; empty if it is. Only a controller that is known to be
+     * too old blocks it. If missing nodes did, two of them would block each other's removal.
      *
      * @param releases the release of each controller, including the new one
      */
@@ -301,12 +301,12 @@ public final class ControllerCore {
         if (active.isEmpty() || awaitsSalvage()) {
             return Optional.of(awaitsSalvage() ? AWAITS_SALVAGE : NOT_ACTIVE);
         }
-        Map<String, Software> staying = new TreeMap<>(releases);
-        staying.entrySet()
-                .removeIf(each -> !change.after().contains(each.getKey())
-                        && each.getValue().equals(Software.UNKNOWN));
         return change.problem(state.level(), releases)
-                .or(() -> active.get().upgrades().blockers(GroupChange.LEVEL, staying, List.of()));
+                .or(() -> releases.entrySet().stream()
+                        .filter(each -> each.getValue().lacksPeerLevel())
+                        .map(each -> Software.tooOld(
+                                "controller " + each.getKey(), each.getValue().version()))
+                        .findFirst());
     }
 
     public Maintenance maintenance() {

@@ -9,19 +9,18 @@ import io.quorate.core.controller.state.PartitionState;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The partition map of the committed state, built once per version and feature level. */
+/** The partition map of the committed state, built once per version. */
 final class MapCache {
     private final ClusterState state;
     private ClusterMap map = ClusterMap.EMPTY;
-    private int level;
 
     MapCache(ClusterState state) {
         this.state = state;
     }
 
     ClusterMap map() {
-        if (map.version() != state.mapVersion() || level != state.level()) {
-            level = state.level();
+        if (map.version() != state.mapVersion()) {
+
             map = build();
         }
         return map;
@@ -31,10 +30,8 @@ final class MapCache {
         SortedMap<Integer, PartitionRoute> routes = new TreeMap<>();
         state.partitions().forEach((number, partition) -> routes.put(number, route(partition)));
         SortedMap<String, String> regions = new TreeMap<>();
-        if (state.level() >= ClusterMap.REGIONS_LEVEL) {
-            state.workers().forEach((id, worker) -> regions.put(id, Zones.region(worker.zone())));
-            regions.values().removeIf(String::isEmpty);
-        }
+        state.workers().forEach((id, worker) -> regions.put(id, Zones.region(worker.zone())));
+        regions.values().removeIf(String::isEmpty);
         return new ClusterMap(
                 state.mapVersion(),
                 state.cluster(),

@@ -1,7 +1,6 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.liveness.WorkerTracker;
@@ -32,7 +31,6 @@ final class MapSender {
     private final MapHistory history = new MapHistory();
     private int sentRoutes;
     private long sentVersion;
-    private boolean sentRegions;
     private Optional<Long> sentNanos = Optional.empty();
 
     MapSender(ClusterState state, Workers workers, MapCache cache) {
@@ -46,7 +44,6 @@ final class MapSender {
         if (isQuiescent() || !intervalElapsed(now)) {
             return;
         }
-        sentRegions = !cache.map().regions().isEmpty();
         sentVersion = state.mapVersion();
         sentNanos = Optional.of(now.monotonicNanos());
         ClusterMap map = cache.map();
@@ -56,9 +53,7 @@ final class MapSender {
         for (WorkerTracker tracker : workers.all()) {
             if (tracker.link == Link.CONNECTED) {
                 tracker.mapSent(sentVersion, now);
-                long since = state.level() >= FeatureLevel.V0_3 && history.covers(tracker.mapVersion)
-                        ? tracker.mapVersion
-                        : 0;
+                long since = history.covers(tracker.mapVersion) ? tracker.mapVersion : 0;
                 receivers.computeIfAbsent(since, _ -> new ArrayList<>()).add(tracker.id);
             }
         }
@@ -71,10 +66,8 @@ final class MapSender {
         });
     }
 
-    /** Regions appear when the feature level rises, which does not change the map version. */
     boolean isQuiescent() {
-        return sentVersion == state.mapVersion()
-                && (sentRegions || cache.map().regions().isEmpty());
+        return sentVersion == state.mapVersion();
     }
 
     /** Returns the map if the worker's is outdated and none is in flight. */

@@ -69,6 +69,7 @@ final class PendingRegistrations {
                 }
                 case Verdict.Known known -> drop(each, new NotReady("try again"), effects);
                 case Verdict.Wait wait -> drop(each, new NotReady(wait.reason()), effects);
+                case Verdict.TooOld old -> drop(each, new NotReady(old.reason()), effects);
                 case Verdict.Reject reject -> drop(each, reject.rejection(), effects);
             }
         }

@@ -79,7 +79,7 @@ final class Salvage {
 
     /** Suspends the controller until a salvage, because a worker has seen a change that the state is missing. */
     void rollbackDetected(String worker, Now now, Consumer<ControllerEffect> effects) {
-        if (!isRequired() && state.level() >= Salvaged.LEVEL) {
+        if (!isRequired() && state.level() >= FeatureLevel.V0_2) {
             recoveredMillis = OptionalLong.of(now.wallMillis());
             effects.accept(new ControllerEffect.Log(
                     ControllerEffect.Log.Severity.WARNING,
@@ -125,9 +125,7 @@ final class Salvage {
      */
     private List<Heartbeat> staleHeartbeats(Now now) {
         boolean readable = upgrades.blockers(FeatureLevel.V0_3, downWorkers()).isEmpty();
-        return staleDisks.held(now).stream()
-                .filter(heartbeat -> readable && heartbeat.software().level() >= FeatureLevel.V0_3)
-                .toList();
+        return readable ? staleDisks.held(now) : List.of();
     }
 
     /**
@@ -175,7 +173,7 @@ final class Salvage {
             return Optional.of(
                     "Still waiting for workers to report, so the plan is not final. Try again in a few seconds.");
         }
-        return upgrades.blockers(Salvaged.LEVEL, downWorkers()).or(() -> tooFewWorkers(affected));
+        return upgrades.blockers(FeatureLevel.V0_2, downWorkers()).or(() -> tooFewWorkers(affected));
     }
 
     private Optional<String> tooFewWorkers(List<SurvivingReplicas> affected) {

@@ -11,7 +11,6 @@ import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -97,7 +96,7 @@ final class Upgrades {
         if (state.level() >= needed) {
             return Optional.empty();
         }
-        return blockers(needed, controllers, List.of())
+        return blockers(needed, List.of())
                 .or(() -> Optional.of(
                         state.workers().isEmpty()
                                 ? "The cluster has no workers yet. Start one first."
@@ -107,24 +106,26 @@ final class Upgrades {
     /**
      * Describes the nodes that keep the cluster below this feature level, each with a remedy; empty if there are none.
      *
-     * @param group the releases of the controllers that remain
      * @param leaving the workers to ignore
      */
-    Optional<String> blockers(int needed, Map<String, Software> group, List<String> leaving) {
+    Optional<String> blockers(int needed, List<String> leaving) {
         if (state.level() >= needed) {
             return Optional.empty();
         }
-        if (group.isEmpty()) {
+        if (controllers.isEmpty()) {
             return Optional.of("The controllers have not reported yet whether one runs an older release. Try again"
                     + " in a few seconds.");
         }
         List<String> causes = new ArrayList<>();
         List<String> unreachableWorkers = new ArrayList<>();
-        software(group, leaving).forEach((node, software) -> {
+        software(leaving).forEach((node, software) -> {
             String id = node.substring(node.indexOf(' ') + 1);
             if (!software.equals(Software.UNKNOWN)) {
                 if (software.level() < needed) {
-                    causes.add(node + " runs an older release, " + software.version() + ": upgrade it");
+                    causes.add(
+                            software.lacksPeerLevel()
+                                    ? Software.tooOld(node, software.version())
+                                    : node + " runs an older release, " + software.version() + ": upgrade it");
                 }
             } else if (node.startsWith(WORKER)) {
                 unreachableWorkers.add(id);
@@ -144,19 +145,14 @@ final class Upgrades {
                         "Every node must first report that it supports this, but " + String.join("; ", causes) + ".");
     }
 
-    /** Uses the controllers' releases from the last probe. */
-    Optional<String> blockers(int needed, List<String> leaving) {
-        return blockers(needed, controllers, leaving);
-    }
-
     /** Returns the lowest feature level among all nodes except these workers. */
     private int lowest(List<String> leaving) {
-        return rules.level(software(controllers, leaving).values());
+        return rules.level(software(leaving).values());
     }
 
     /** Returns the nodes without a node certificate, and the unreachable workers, which may not have one. */
     List<String> nodesWithoutCertificate() {
-        SortedMap<String, Software> all = software(controllers, List.of());
+        SortedMap<String, Software> all = software(List.of());
         state.workers().keySet().stream()
                 .filter(id -> !workers.is(id, WorkerTracker::up))
                 .forEach(id -> all.put(WORKER + id, Software.UNKNOWN));
@@ -165,9 +161,9 @@ final class Upgrades {
     }
 
     /** Returns the last known release of every node except these workers. */
-    private SortedMap<String, Software> software(Map<String, Software> group, List<String> leaving) {
+    private SortedMap<String, Software> software(List<String> leaving) {
         SortedMap<String, Software> all = new TreeMap<>();
-        group.forEach((id, software) -> all.put("controller " + id, software));
+        controllers.forEach((id, software) -> all.put("controller " + id, software));
         if (all.isEmpty()) {
             all.put("the controllers", Software.UNKNOWN);
         }

@@ -14,6 +14,7 @@ public sealed interface HeartbeatResponse {
      * @param map present if the worker's partition map is outdated
      * @param access present if the worker's access rules are outdated
      * @param level the cluster's feature level
+     * @param levelProblem below feature level 4, the nodes that block it, and the remedy
      */
     record Accepted(
             UUID cluster,
@@ -21,7 +22,8 @@ public sealed interface HeartbeatResponse {
             boolean fullReportWanted,
             Optional<ClusterMap> map,
             Optional<AccessRules> access,
-            int level)
+            int level,
+            Optional<String> levelProblem)
             implements HeartbeatResponse {}
 
     /** Another controller is active; its address is included if known. */

@@ -17,7 +17,6 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -38,7 +37,7 @@ public interface WorkerService {
      */
     void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback);
 
-    /** Runs Redis commands at the partition's leader, retrying them until the timeout. Requires feature level 4. */
+    /** Runs Redis commands at the partition's leader, retrying them until the timeout. */
     void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback);
 
     /** A blocking command that has no outcome yet. */
@@ -52,9 +51,6 @@ public interface WorkerService {
         run(request, timeoutMillis, callback);
         return _ -> {};
     }
-
-    /** The cluster's feature level; empty until a controller has reported it. */
-    OptionalInt featureLevel();
 
     /** Sends a scan, a watch or a step of an {@link AtomicPage}, to its leader. The callback runs within the timeout. */
     void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback);

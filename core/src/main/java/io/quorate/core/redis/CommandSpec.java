@@ -34,8 +34,18 @@ public record CommandSpec<H>(
         int destination,
         Optional<Function<Arguments, List<Bytes>>> movableKeys,
         SpaceUse spaceUse,
+        Span span,
         String summary,
         H handler) {
+
+    /** Whether the keys of one command may be in several partitions. */
+    public enum Span {
+        ONE_PARTITION,
+        /** The command runs as a transaction across partitions. */
+        ATOMIC,
+        /** Like {@link #ATOMIC}, but the command is split if it exceeds the limits of a transaction. */
+        SPLITTABLE
+    }
 
     public static final String READONLY = "readonly";
 
@@ -75,16 +85,33 @@ public record CommandSpec<H>(
                 0,
                 Optional.empty(),
                 flags.contains(WRITE) ? SpaceUse.ADDS : SpaceUse.NONE,
+                Span.ONE_PARTITION,
                 summary,
                 handler);
     }
 
     public CommandSpec<H> withDestination(int index) {
         return new CommandSpec<>(
-                name, arity, family, flags, firstKey, lastKey, step, index, movableKeys, spaceUse, summary, handler);
+                name,
+                arity,
+                family,
+                flags,
+                firstKey,
+                lastKey,
+                step,
+                index,
+                movableKeys,
+                spaceUse,
+                span,
+                summary,
+                handler);
     }
 
     public CommandSpec<H> withKeys(int first, int last, int distance) {
+        return withKeys(first, last, distance, span);
+    }
+
+    public CommandSpec<H> withKeys(int first, int last, int distance, Span allowed) {
         return new CommandSpec<>(
                 name,
                 arity,
@@ -96,13 +123,26 @@ public record CommandSpec<H>(
                 destination,
                 movableKeys,
                 spaceUse,
+                allowed,
                 summary,
                 handler);
     }
 
     public CommandSpec<H> with(SpaceUse use) {
         return new CommandSpec<>(
-                name, arity, family, flags, firstKey, lastKey, step, destination, movableKeys, use, summary, handler);
+                name,
+                arity,
+                family,
+                flags,
+                firstKey,
+                lastKey,
+                step,
+                destination,
+                movableKeys,
+                use,
+                span,
+                summary,
+                handler);
     }
 
     public CommandSpec<H> withFlags(String... others) {
@@ -117,6 +157,7 @@ public record CommandSpec<H>(
                 destination,
                 movableKeys,
                 spaceUse,
+                span,
                 summary,
                 handler);
     }
@@ -136,6 +177,7 @@ public record CommandSpec<H>(
                 destination,
                 Optional.of(finder),
                 spaceUse,
+                span,
                 summary,
                 handler);
     }
@@ -166,6 +208,7 @@ public record CommandSpec<H>(
                 destination,
                 movableKeys,
                 spaceUse,
+                span,
                 summary,
                 other);
     }

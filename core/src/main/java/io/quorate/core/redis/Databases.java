@@ -37,13 +37,9 @@ public final class Databases {
     private Databases() {}
 
     /**
-     * Returns a key for the {@link Command.Clear} with which a gateway below feature level 4 flushes database 0. Release
-     * 0.2.0 uses the key only for routing. Later leaders recognize it, and reject the clear if they have a marker.
+     * Whether this is the key of a {@link Command.Clear} with which a gateway of release 0.3.0 flushes database 0 below
+     * feature level 4. Such a clear must not delete the other databases.
      */
-    public static Bytes flushKey(long number) {
-        return Bytes.utf8(FLUSH_KEY_PREFIX.toString() + number);
-    }
-
     public static boolean isFlushKey(Bytes key) {
         return key.startsWith(FLUSH_KEY_PREFIX);
     }

@@ -20,8 +20,6 @@ public final class Errors {
             "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1";
     public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
     static final String DEADLINE = "TRYAGAIN the read was not answered in time";
-    public static final String CONTENDED =
-            "TRYAGAIN the keys were changed by others at every attempt; nothing was written";
 
     public static final Reply.ErrorReply NO_SCRIPT = failure("NOSCRIPT No matching script. Please use EVAL.");
 
@@ -40,12 +38,6 @@ public final class Errors {
         }
         return new CommandException(
                 "ERR unknown command '" + abbreviate(command.at(0)) + "', with args beginning with: " + arguments);
-    }
-
-    /** Rejects what needs a newer feature level than the cluster has. */
-    public static CommandException awaitsUpgrade(String what) {
-        return new CommandException("TRYAGAIN " + what
-                + " is available once every node has been upgraded to 0.3.0; 'quorate status' shows which are not");
     }
 
     public static Reply.ErrorReply failure(String text) {

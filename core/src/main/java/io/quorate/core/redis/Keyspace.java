@@ -95,9 +95,8 @@ public final class Keyspace {
         return value;
     }
 
-    /** A gateway below feature level 4 sees a collection as its summary. */
     public static boolean isCollection(Value value) {
-        return CollectionType.of(value).isPresent() || value.contentType().equals(StoredCollection.SUMMARY_TYPE);
+        return CollectionType.of(value).isPresent();
     }
 
     /** Opens a collection. Its changes take effect with {@link #save}, so open each key only once in a command. */

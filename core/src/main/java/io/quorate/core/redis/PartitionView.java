@@ -5,7 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.PageKeys;
 import java.util.Optional;
 
-/** The stored data under a {@link Keyspace}. A gateway below feature level 4 supplies only records. */
+/** The stored data under a {@link Keyspace}. The defaults serve commands without keys, which run at the gateway. */
 public interface PartitionView {
 
     /** Returns the unexpired record of a stored key, with its expiry as a Unix time. */

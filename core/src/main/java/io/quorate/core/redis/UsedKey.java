@@ -17,7 +17,8 @@ public final class UsedKey {
     Optional<Record> before = Optional.empty();
     boolean isChanged;
 
-    @Nullable Value value;
+    @Nullable
+    Value value;
 
     Lifetime lifetime = new Lifetime.Keep();
 
@@ -27,11 +28,6 @@ public final class UsedKey {
 
     public Bytes storedKey() {
         return storedKey;
-    }
-
-    /** Whether the unit depends on the record that the key had before. */
-    public boolean isRead() {
-        return isRead;
     }
 
     /** Whether the key must be written. A key that was created and deleted again need not. */

@@ -63,12 +63,9 @@ public final class AtomicPage {
         this.callback = callback;
     }
 
-    /**
-     * @param mayMeetTransactions whether the cluster's feature level allows them
-     * @param timeoutNanos for how long failed pauses are repeated
-     */
-    public void start(boolean mayMeetTransactions, long timeoutNanos) {
-        boolean isAtRisk = mayMeetTransactions && PartitionScans.partitionsWith(prefix, partitions).length > 1;
+    /** @param timeoutNanos for how long failed pauses are repeated */
+    public void start(long timeoutNanos) {
+        boolean isAtRisk = PartitionScans.partitionsWith(prefix, partitions).length > 1;
         deadlineNanos = host.nanos() + timeoutNanos;
         MergedScan scan = scans.get();
         scan(scan, isAtRisk, () -> {

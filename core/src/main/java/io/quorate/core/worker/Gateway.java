@@ -59,6 +59,11 @@ final class Gateway {
     /** How long to wait for the reply to a Redis request, which a congested link may have dropped. */
     private static final long RESEND_NANOS = 2_000 * Now.NANOS_PER_MILLI;
 
+    /** How long requests wait for the feature level to rise, after the last sign of progress. */
+    private static final long LEVEL_WAIT_NANOS = 10_000 * Now.NANOS_PER_MILLI;
+
+    private static final long LEVEL_MARGIN_NANOS = 200 * Now.NANOS_PER_MILLI;
+
     /** A write held by a deposed leader, and when to stop waiting for the reply. */
     private record Deposed(GatewayRequest request, long abandonAtNanos) {}
 
@@ -87,6 +92,9 @@ final class Gateway {
     private @Nullable Partitioning partitioning;
     /** The earliest time at which a waiting request is retried. */
     private long nextRetryNanos = Long.MAX_VALUE;
+
+    private String levelProblem = "No controller has reported the level to this worker yet.";
+    private long awaitsLevelUntilNanos = Long.MAX_VALUE;
 
     Gateway(WorkerContext context, Replicas replicas) {
         this.context = context;
@@ -313,14 +321,9 @@ final class Gateway {
             reject(request, Problem.NOT_READY, tooFewWorkersDetail());
             return;
         }
-        if (partitioning != null
-                && !request.isSinglePartition(partitioning, map.partitions())
-                && context.level() < FeatureLevel.V0_3) {
-            reject(
-                    request,
-                    Problem.NOT_READY,
-                    "transactions across partitions need every node to run release 0.3.0 or later;"
-                            + " retry after the upgrade, or give the keys the same hash tag");
+        boolean spansPartitions = partitioning != null && !request.isSinglePartition(partitioning, map.partitions());
+        if (context.level() < FeatureLevel.V0_3 && (spansPartitions || request.request instanceof ClientRequest.Run)) {
+            awaitLevel(request);
             return;
         }
         Optional<Member> leader = route.flatMap(PartitionRoute::leader);
@@ -332,6 +335,28 @@ final class Gateway {
             forward(request, leader.get().worker(), route.get());
         } else {
             park(request, Long.MAX_VALUE);
+        }
+    }
+
+    /** Records why the feature level is too low. While that keeps changing, the cluster is probably still starting. */
+    void levelProblem(String problem) {
+        if (!problem.equals(levelProblem)) {
+            levelProblem = problem;
+            awaitsLevelUntilNanos = context.nanos() + LEVEL_WAIT_NANOS;
+        }
+    }
+
+    /** The wait ends before the request's deadline, so that the client learns the reason. */
+    private void awaitLevel(GatewayRequest request) {
+        long retryAtNanos = context.nanos() + RETRY_NANOS;
+        if (retryAtNanos < Math.min(awaitsLevelUntilNanos, request.deadlineNanos - LEVEL_MARGIN_NANOS)) {
+            park(request, retryAtNanos);
+        } else {
+            reject(
+                    request,
+                    Problem.NOT_READY,
+                    "Redis commands, collections and transactions across partitions need feature level "
+                            + FeatureLevel.V0_3 + ". " + levelProblem);
         }
     }
 

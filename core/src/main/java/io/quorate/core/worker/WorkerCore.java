@@ -115,9 +115,10 @@ public final class WorkerCore {
         context.level(level);
     }
 
-    /** Whether a controller has registered this incarnation, and so has reported the feature level. */
-    public boolean isRegistered() {
-        return context.registered;
+    /** Records why the cluster is below feature level 4, for the requests that are rejected meanwhile. */
+    public void levelProblem(String problem, Now now) {
+        context.at(now);
+        gateway.levelProblem(problem);
     }
 
     public int level() {

@@ -66,7 +66,7 @@ class AccessScenarioTest {
 
     @Test
     void nothingIsCommittedThatAnOlderNodeCannotRead() {
-        assertThat(TestCluster.of(3, 3, 2).access(FIRST))
+        assertThat(TestCluster.withOldData(3, 3, 2).access(FIRST))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("older release"));
     }
 

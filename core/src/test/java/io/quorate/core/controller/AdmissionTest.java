@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
@@ -43,7 +44,7 @@ class AdmissionTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Software.FIRST_RELEASE,
+                new Software("test", FeatureLevel.CURRENT),
                 stopped,
                 false,
                 0,
@@ -51,7 +52,7 @@ class AdmissionTest {
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =
                 new StaleDisks(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);
-        return new Admission(stage.state(), workers, stage.settings, staleDisks, () -> false)
+        return new Admission(stage.state(), workers, stage.settings, staleDisks, ControllerRules.STANDARD, () -> false)
                 .evaluate(heartbeat, stage.now());
     }
 

@@ -2,7 +2,6 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.state.GroupChange;
@@ -95,7 +94,7 @@ class DrainScenarioTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("2 workers would remain"));
         assertThat(cluster.drain(true, "w9"))
                 .hasValueSatisfying(why -> assertThat(why).contains("Worker w9 is not registered"));
-        assertThat(TestCluster.of(4, 3, 2).drain(true, "w2"))
+        assertThat(TestCluster.withOldData(4, 3, 2).drain(true, "w2"))
                 .hasValueSatisfying(why -> assertThat(why).contains("older release"));
     }
 
@@ -144,13 +143,13 @@ class DrainScenarioTest {
 
     @Test
     void aControllerThatWasNeverStartedIsNamedAndCanBeRemoved() {
-        TestCluster cluster = TestCluster.of(4, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(4, 3, 2);
         Software current = new Software("test", FeatureLevel.CURRENT);
         SortedMap<String, Software> received =
                 new TreeMap<>(Map.of("c1", current, "c2", current, "c3", Software.UNKNOWN));
         cluster.input(new ControllerInput.ControllersProbed(received));
 
-        assertThat(List.of(cluster.drain(true, "w2"), cluster.controller.levelProblem(BackupState.LEVEL)))
+        assertThat(List.of(cluster.drain(true, "w2"), cluster.controller.levelProblem(FeatureLevel.V0_2)))
                 .allSatisfy(why -> assertThat(why.orElseThrow())
                         .contains("controller c3 is not responding", "quorate controller remove c3")
                         .doesNotContain("older release"));
@@ -159,16 +158,12 @@ class DrainScenarioTest {
 
         Map<String, Software> oldLeaver = Map.of("c1", current, "c2", current, "c3", Software.FIRST_RELEASE);
         assertThat(cluster.controller.groupProblem(removal, oldLeaver).orElseThrow())
-                .contains("c3 runs an older release");
-
-        cluster.worker("w1").software = Software.FIRST_RELEASE;
-        assertThat(cluster.run(400).controller.groupProblem(removal, received).orElseThrow())
-                .contains("worker w1 runs an older release, 0.1.0");
+                .contains("c3 runs release 0.1.0", "install 0.3.0");
     }
 
     @Test
     void aClusterWithoutWorkersAllowsMembershipChangesAndExplainsOtherRejections() {
-        TestCluster cluster = TestCluster.of(0, 3, 2).upgraded();
+        TestCluster cluster = TestCluster.withOldData(0, 3, 2).upgraded();
         Software current = new Software("test", FeatureLevel.CURRENT);
 
         assertThat(cluster.controller.groupProblem(

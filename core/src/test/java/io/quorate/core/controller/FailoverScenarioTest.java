@@ -152,6 +152,8 @@ class FailoverScenarioTest {
         cluster.workers.values().stream()
                 .filter(worker -> worker != stalled)
                 .forEach(worker -> replica(worker, 0).term = 2);
+        // The controller must start term 2 before the others report it.
+        cluster.heartbeat(stalled);
 
         cluster.until(
                 2_000,

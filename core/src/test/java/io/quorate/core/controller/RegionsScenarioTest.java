@@ -81,10 +81,9 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void theMapHasRegionsOnlyOnceEveryNodeSupportsThem() {
+    void theMapHasTheRegions() {
         TestCluster cluster = cluster(3, 2, "eu1", "eu2", "us1");
-        assertThat(cluster.controller.map().regions()).isEmpty();
-        assertThat(cluster.upgraded().controller.map().regions()).containsEntry("us1", "us");
+        assertThat(cluster.controller.map().regions()).containsEntry("us1", "us");
     }
 
     private static void cut(TestCluster cluster, String prefix, boolean cut) {

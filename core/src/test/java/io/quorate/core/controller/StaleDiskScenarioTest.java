@@ -3,7 +3,6 @@ package io.quorate.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.message.HeartbeatResponse;
@@ -101,20 +100,6 @@ class StaleDiskScenarioTest {
         startOnSnapshot(follower, 40);
 
         assertQuarantined(follower);
-    }
-
-    @Test
-    void aReleaseWithoutWatermarksIsNotConsideredStale() {
-        TestCluster mixed = TestCluster.of(1, 3, 3, 2);
-        FakeWorker worker = mixed.worker("w1");
-        worker.watermark = new Watermark(1, 40);
-        mixed.run(1_000).kill("w1");
-        worker.software = new Software("0.2.0", 3);
-        worker.watermark = Watermark.NONE;
-        mixed.restart("w1");
-
-        assertThat(mixed.response(mixed.run(1_000).heartbeat(worker))).isInstanceOf(Accepted.class);
-        assertThat(mixed.log).allMatch(command -> command.level() <= 3);
     }
 
     @Test

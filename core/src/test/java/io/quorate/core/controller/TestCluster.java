@@ -74,6 +74,22 @@ final class TestCluster {
         }
     }
 
+    /** Like {@link #of(int, int, int)}, but with the metadata that the first release created. */
+    static TestCluster withOldData(int workers, int replicas, int writeQuorum) {
+        TestCluster cluster = of(workers, replicas, writeQuorum);
+        List<MetadataCommand> commands = List.copyOf(cluster.log);
+        cluster.log.clear();
+        cluster.controller = new ControllerCore(cluster.settings, CLUSTER);
+        for (MetadataCommand command : commands) {
+            var old = command.records().stream()
+                    .filter(record -> record.level() == FeatureLevel.FIRST)
+                    .toList();
+            cluster.commit(MetadataCodec.encode(new MetadataCommand(command.epoch(), old)));
+        }
+        cluster.activate();
+        return cluster.run(1_500);
+    }
+
     /** Creates a cluster with four partitions. */
     static TestCluster of(int workers, int replicas, int writeQuorum) {
         return of(4, workers, replicas, writeQuorum);

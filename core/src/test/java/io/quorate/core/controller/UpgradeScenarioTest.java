@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.HeartbeatResponse.Rejected;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +34,7 @@ class UpgradeScenarioTest {
 
     @Test
     void theLevelRisesWhenTheLastNodeIsUpgraded() {
-        TestCluster cluster = TestCluster.of(3, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
         run(cluster, "w3", Software.FIRST_RELEASE);
         controllersRun(cluster, NEW, Software.FIRST_RELEASE);
         assertThat(cluster.run(1_000).state().level()).isEqualTo(FeatureLevel.FIRST);
@@ -46,7 +48,7 @@ class UpgradeScenarioTest {
 
     @Test
     void anUnreachableControllerBlocksTheLevel() {
-        TestCluster cluster = TestCluster.of(3, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
         assertThat(cluster.state().level()).isEqualTo(FeatureLevel.FIRST);
 
         controllersRun(cluster, NEW, Software.UNKNOWN);
@@ -56,7 +58,7 @@ class UpgradeScenarioTest {
 
     @Test
     void anOlderReleaseIsRejectedOnceTheLevelHasRisen() {
-        TestCluster cluster = TestCluster.of(3, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
         controllersRun(cluster, NEW);
         cluster.run(1_000);
         cluster.worker("w1").software = Software.FIRST_RELEASE;
@@ -72,7 +74,7 @@ class UpgradeScenarioTest {
 
     @Test
     void aForgottenWorkerNoLongerBlocksTheLevel() {
-        TestCluster cluster = TestCluster.of(4, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(4, 3, 2);
         run(cluster, "w4", Software.FIRST_RELEASE);
         controllersRun(cluster, NEW);
         assertThat(cluster.forget("w4"))
@@ -90,7 +92,7 @@ class UpgradeScenarioTest {
 
     @Test
     void aWorkerIsNotForgottenWhileItIsNeededOrAnOlderReleaseIsRunning() {
-        TestCluster cluster = TestCluster.of(3, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
         controllersRun(cluster, NEW, Software.FIRST_RELEASE);
         cluster.kill("w3");
         cluster.run(10_000);
@@ -111,7 +113,7 @@ class UpgradeScenarioTest {
     /** The cluster may have moved on without the forgotten worker, so its disk counts only as a new one. */
     @Test
     void aForgottenWorkerThatKeptRunningRejoinsWithAnEmptyDisk() {
-        TestCluster cluster = TestCluster.of(4, 3, 2);
+        TestCluster cluster = TestCluster.withOldData(4, 3, 2);
         controllersRun(cluster, NEW);
         FakeWorker lost = cluster.worker("w4");
         lost.cut = true;
@@ -127,5 +129,45 @@ class UpgradeScenarioTest {
         lost.start();
 
         cluster.until(5_000, all -> all.state().workers().containsKey("w4"));
+    }
+
+    @Test
+    void aNewClusterDoesNotWaitForAMissingController() {
+        TestCluster cluster = TestCluster.of(3, 3, 2);
+        controllersRun(cluster, NEW, NEW, Software.UNKNOWN);
+
+        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.V0_3);
+    }
+
+    @Test
+    void aWorkerThatIsTooOldIsToldWhatToInstallAndKeepsRunning() {
+        TestCluster cluster = TestCluster.withOldData(3, 3, 2);
+        run(cluster, "w1", new Software("0.2.0", FeatureLevel.V0_2));
+
+        assertThat(cluster.response(cluster.heartbeat(cluster.worker("w1"))))
+                .isInstanceOfSatisfying(
+                        HeartbeatResponse.NotReady.class,
+                        response -> assertThat(response.reason()).contains("w1 runs release 0.2.0", "install 0.3.0"));
+        assertThat(cluster.logLines)
+                .filteredOn(line -> line.contains("install 0.3.0"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aControllerAndAWorkerThatAreLostTogetherAreNamedAndCanBeRemoved() {
+        TestCluster cluster = TestCluster.withOldData(4, 3, 2);
+        cluster.kill("w4");
+        cluster.failOver();
+        controllersRun(cluster, NEW, NEW, Software.UNKNOWN);
+        cluster.run(20_000).until(20_000, TestCluster::allHealthy);
+        var accepted = (HeartbeatResponse.Accepted) cluster.response(cluster.heartbeat(cluster.worker("w1")));
+        assertThat(accepted.levelProblem().orElseThrow()).contains("quorate controller remove c3", "quorate forget w4");
+
+        GroupChange removal = new GroupChange(Set.of("c1", "c2", "c3"), Set.of("c1", "c2"));
+        assertThat(cluster.controller.groupProblem(removal, cluster.controller.controllers()))
+                .isEmpty();
+        controllersRun(cluster, NEW, NEW);
+        assertThat(cluster.forget("w4")).isEmpty();
+        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.CURRENT);
     }
 }

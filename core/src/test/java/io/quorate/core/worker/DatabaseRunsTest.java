@@ -85,13 +85,13 @@ class DatabaseRunsTest extends RedisScenario {
     @ValueSource(booleans = {false, true})
     void aFlushFromAGatewayBelowLevel4IsRejectedOnceADatabaseIsMarked(boolean isEvicted) {
         call(0, "SET a 1");
-        assertThat(clear(Databases.flushKey(1))).isInstanceOf(Outcome.Applied.class);
+        assertThat(clear(Bytes.utf8("flushdb:1"))).isInstanceOf(Outcome.Applied.class);
         assertThat(call(0, "GET a")).isEqualTo("nil");
         call(255, "SET a 1");
         if (isEvicted) {
             run("checkpoint w1", "evict w1");
         }
-        assertThat(clear(Databases.flushKey(1)))
+        assertThat(clear(Bytes.utf8("flushdb:1")))
                 .isInstanceOfSatisfying(
                         Outcome.NotApplied.class,
                         not -> assertThat(not.problem().redisError()).isEqualTo("TRYAGAIN"));
@@ -105,7 +105,7 @@ class DatabaseRunsTest extends RedisScenario {
         run("hold w1 loads");
         send(1, "SET a 1");
         run("deliver");
-        cluster.write("clear", "w3", WriteRequest.of(new Command.Clear(Databases.flushKey(1))), TIMEOUT_NANOS);
+        cluster.write("clear", "w3", WriteRequest.of(new Command.Clear(Bytes.utf8("flushdb:1"))), TIMEOUT_NANOS);
         run("deliver", "release w1", "settle", "wait 10ms", "settle");
         assertThat(cluster.result("clear")).contains("misdirected");
         assertThat(call(1, "GET a")).isEqualTo("1");

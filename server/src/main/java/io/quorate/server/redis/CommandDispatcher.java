@@ -109,8 +109,9 @@ final class CommandDispatcher {
                 throw notAllowed(name);
             }
             spec.get().checkKeys(arguments, client.database());
-            if (!cluster.isUpgraded() && CommandTable.needsUpgrade(spec.get())) {
-                cluster.requireUpgraded(name);
+            if (family == CommandFamily.SCRIPT || family == CommandFamily.PUBSUB) {
+                // These involve the other workers, which only the map names.
+                cluster.requirePartitioning();
             }
             dispatch(family, bytes + args.size() * CommandDecoder.ARGUMENT_BYTES, spec.get(), arguments);
         } catch (CommandException refused) {

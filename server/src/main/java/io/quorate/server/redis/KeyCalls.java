@@ -2,7 +2,6 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.api.WriteRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -35,15 +34,6 @@ import org.jspecify.annotations.Nullable;
 /** Turns a connection's commands on keys into {@link Call}s to the partitions that have those keys. */
 final class KeyCalls {
 
-    /** The commands that are split if they exceed the limits of a transaction. */
-    private static final Set<String> SPLITTABLE = Set.of("MGET", "MSET", "DEL", "UNLINK", "EXISTS", "TOUCH");
-
-    /** The other commands that may span partitions. */
-    private static final Set<String> SPANNING = Set.of("MSETNX", "RENAME", "RENAMENX", "COPY", "WATCH");
-
-    /** The size of a part below feature level 4. */
-    private static final long MAX_OLD_PART_BYTES = 1L << 20;
-
     /** Some keys of one partition, as indexes into the command's keys. */
     private static final class Part {
         final int partition;
@@ -71,7 +61,7 @@ final class KeyCalls {
     Pipeline.Work of(Prepared.Keyed command) throws CommandException {
         CommandSpec<?> spec = command.spec();
         Arguments arguments = command.arguments();
-        if (SPLITTABLE.contains(spec.name()) && arguments.count() > 1 + spec.step()) {
+        if (spec.span() == CommandSpec.Span.SPLITTABLE && arguments.count() > 1 + spec.step()) {
             List<Part> parts = split(spec, arguments);
             if (parts.size() > 1 && !fitsTransaction(spec, arguments, parts)) {
                 return callback -> scatter(spec, arguments, parts, callback);
@@ -82,8 +72,7 @@ final class KeyCalls {
     }
 
     private boolean fitsTransaction(CommandSpec<?> spec, Arguments arguments, List<Part> parts) {
-        return cluster.isUpgraded()
-                && client.database() == 0
+        return client.database() == 0
                 && parts.stream().mapToLong(part -> part.bytes).sum() <= Budget.MAX_CHANGED_BYTES
                 && TransactionPlan.fits(
                         (arguments.count() - 1) / spec.step(),
@@ -146,9 +135,7 @@ final class KeyCalls {
             for (Bytes key : keys) {
                 int partition = partitioning.of(key);
                 first = first < 0 ? partition : first;
-                if (partition != first
-                        && !SPLITTABLE.contains(command.spec().name())
-                        && !SPANNING.contains(command.spec().name())) {
+                if (partition != first && command.spec().span() == CommandSpec.Span.ONE_PARTITION) {
                     throw new CommandException(Errors.CROSS_SLOT);
                 }
                 found.add(partition);
@@ -157,8 +144,7 @@ final class KeyCalls {
                     ? command.arguments().at(1)
                     : channel;
         }
-        if (found.size() > 1
-                && (client.database() > 0 || client.settings().strictMultikey() || !cluster.isUpgraded())) {
+        if (found.size() > 1 && (client.database() > 0 || client.settings().strictMultikey())) {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         if (found.isEmpty()) {
@@ -174,19 +160,15 @@ final class KeyCalls {
         }
         Partitioning partitioning = cluster.requirePartitioning();
         // The limits leave room for the marker of the database, and for two keyspace notifications of each key.
-        int maxKeys = cluster.isUpgraded() ? Budget.MAX_KEYS - 1 : WriteRequest.MAX_COMMANDS;
-        long maxBytes = cluster.isUpgraded() ? Budget.MAX_CHANGED_BYTES : MAX_OLD_PART_BYTES;
+        int maxKeys = Budget.MAX_KEYS - 1;
         List<Part> parts = new ArrayList<>();
         Map<Integer, Part> open = new HashMap<>();
         for (int index = 1; index < arguments.count(); index += spec.step()) {
             Bytes key = Databases.stored(client.database(), arguments.at(index));
-            long bytes =
-                    key.length() + (spec.step() == 2 ? arguments.at(index + 1).length() : 0L);
-            if (cluster.isUpgraded()) {
-                bytes = spec.mayWrite() ? bytes + 2L * key.length() + 4L * Budget.CHANGE_BYTES : 0;
-            }
+            long valueBytes = spec.step() == 2 ? arguments.at(index + 1).length() : 0;
+            long bytes = spec.mayWrite() ? valueBytes + 3L * key.length() + 4L * Budget.CHANGE_BYTES : 0;
             Part part = open.get(partitioning.of(key));
-            if (part == null || part.indexes.size() == maxKeys || part.bytes + bytes > maxBytes) {
+            if (part == null || part.indexes.size() == maxKeys || part.bytes + bytes > Budget.MAX_CHANGED_BYTES) {
                 part = new Part(partitioning.of(key));
                 open.put(part.partition, part);
                 parts.add(part);

@@ -28,8 +28,8 @@ final class FakeControllerService implements ControllerService {
     final List<SettingChange> changes = new ArrayList<>();
     final SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
     final List<WorkerView> workers = new ArrayList<>();
-    HeartbeatResponse response =
-            new HeartbeatResponse.Accepted(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0);
+    HeartbeatResponse response = new HeartbeatResponse.Accepted(
+            FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0, Optional.empty());
     Optional<String> rejection = Optional.empty();
     boolean active = true;
     Optional<String> activeController = Optional.empty();

@@ -23,7 +23,6 @@ import io.quorate.core.activity.Traffic;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -37,7 +36,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -182,11 +180,6 @@ final class FakeWorkerService implements WorkerService {
         callback.accept(nextRead.orElseGet(() -> Optional.ofNullable(records.get(key))
                 .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
                 .orElseGet(() -> new ReadOutcome.Missing(served))));
-    }
-
-    @Override
-    public OptionalInt featureLevel() {
-        return OptionalInt.of(FeatureLevel.CURRENT);
     }
 
     @Override

@@ -33,7 +33,8 @@ class HeartbeatHttpTest {
             true,
             Optional.of(ClusterSamples.map()),
             Optional.of(ClusterSamples.access()),
-            4);
+            4,
+            Optional.empty());
 
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controller = new FakeControllerService();
@@ -77,7 +78,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void theFirstReleaseIsAcceptedWithoutAVersion() {
+    void theFirstReleaseIsRecognizedByItsMissingVersion() {
         String later =
                 ",\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false"
                         + ",\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}";
@@ -107,7 +108,7 @@ class HeartbeatHttpTest {
                         + "[{\"kind\":\"WRITE\",\"prefix\":\"\"},{\"kind\":\"MONITOR\",\"prefix\":\"\"},"
                         + "{\"kind\":\"ADMIN\",\"prefix\":\"\"}]},\"users\":{\"ann\":{\"password\":\"hash\","
                         + "\"roles\":[\"admin\"]}},\"tokens\":{\"t1\":{\"user\":\"ann\",\"hash\":\"digest\","
-                        + "\"endsMillis\":99}}},\"level\":4}");
+                        + "\"endsMillis\":99}}},\"level\":4,\"levelProblem\":null}");
         assertThat(HeartbeatJson.write(new HeartbeatResponse.NotActive(Optional.of("http://c2:8000"))))
                 .isEqualTo(
                         Bytes.utf8("{\"version\":1,\"answer\":\"notActive\",\"activeController\":\"http://c2:8000\"}"));
@@ -125,7 +126,13 @@ class HeartbeatHttpTest {
         for (HeartbeatResponse response : List.of(
                 ACCEPTED,
                 new HeartbeatResponse.Accepted(
-                        FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0),
+                        FakeWorkerService.CLUSTER,
+                        1,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        0,
+                        Optional.of("w2 is missing")),
                 new HeartbeatResponse.NotActive(Optional.empty()),
                 new HeartbeatResponse.NotReady("wait"),
                 new Rejected(Rejected.Kind.OTHER_SETTINGS, "no"))) {
@@ -301,5 +308,16 @@ class HeartbeatHttpTest {
         CompletableFuture<HeartbeatClient.Reply> reply = new CompletableFuture<>();
         fixture.vertx.runOnContext(nothing -> client.send(ClusterSamples.heartbeat("w1"), reply::complete));
         return reply.orTimeout(20, TimeUnit.SECONDS).join();
+    }
+
+    @Test
+    void aResponseOfThePreviousReleaseIsReadAndAnOlderOneIsARejection() {
+        String previous = HeartbeatJson.write(ACCEPTED).asUtf8().orElseThrow().replace(",\"levelProblem\":null", "");
+        assertThat(HeartbeatJson.readResponse(Bytes.utf8(previous))).contains(ACCEPTED);
+        assertThat(HeartbeatJson.readResponse(Bytes.utf8(previous.replace(",\"level\":4", "")))
+                        .orElseThrow())
+                .isInstanceOfSatisfying(
+                        Rejected.class,
+                        rejected -> assertThat(rejected.detail()).contains("install 0.3.0"));
     }
 }

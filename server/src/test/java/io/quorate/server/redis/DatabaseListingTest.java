@@ -11,7 +11,6 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RunOutcome;
@@ -136,14 +135,6 @@ class DatabaseListingTest {
         assertThat(strings(in(0, "KEYS *"))).containsExactly("{redis:1}", "{redis:1}a");
         assertThat(in(0, "FLUSHDB")).isEqualTo("+OK");
         assertThat(cluster.records).isEmpty();
-    }
-
-    @Test
-    void aGatewayThatIsStillBelowFeatureLevel4LeavesOutMarkedDatabases() {
-        in(1, "SET a v");
-        connection.call("SELECT 0");
-        cluster.level = FeatureLevel.V0_3 - 1;
-        assertThat(strings(connection.call("KEYS *"))).isEmpty();
     }
 
     @Test

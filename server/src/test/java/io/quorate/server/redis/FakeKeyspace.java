@@ -21,7 +21,6 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -61,7 +60,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -73,15 +71,12 @@ final class FakeKeyspace implements WorkerService {
 
     final TreeMap<Bytes, Record> records = new TreeMap<>();
     final List<WriteRequest> writes = new ArrayList<>();
-    final List<ReadRequest> reads = new ArrayList<>();
+
     /** Outcomes to return in place of executing the next writes. */
     final Deque<Outcome> nextWrites = new ArrayDeque<>();
     /** Outcomes to return in place of executing the next scans. */
     final Deque<ScanOutcome> nextScans = new ArrayDeque<>();
-    /** Steps that run after the next reads, to simulate a concurrent client. */
-    final Deque<Runnable> afterReads = new ArrayDeque<>();
 
-    Optional<ReadOutcome> nextRead = Optional.empty();
     /** If set, reads and writes wait here until they are run. */
     Optional<Deque<Runnable>> held = Optional.empty();
     /** If set, scans wait here until they are run. */
@@ -100,7 +95,6 @@ final class FakeKeyspace implements WorkerService {
     /** After how many units a request ends. */
     int unitsPerRun = RunRequest.MAX_UNITS;
 
-    int level = FeatureLevel.CURRENT;
     /** The keys in all pages so far. */
     long scanned;
 
@@ -218,24 +212,7 @@ final class FakeKeyspace implements WorkerService {
 
     @Override
     public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {
-        reads.add(request);
-        response(() -> {
-            ReadOutcome.Served served =
-                    new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));
-            ReadOutcome outcome = nextRead.orElseGet(() -> current(request.key())
-                    .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
-                    .orElseGet(() -> new ReadOutcome.Missing(served)));
-            Runnable after = afterReads.pollFirst();
-            if (after != null) {
-                after.run();
-            }
-            callback.accept(outcome);
-        });
-    }
-
-    @Override
-    public OptionalInt featureLevel() {
-        return OptionalInt.of(level);
+        throw new AssertionError("not used by the Redis server");
     }
 
     @Override

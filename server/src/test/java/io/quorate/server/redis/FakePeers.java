@@ -39,7 +39,6 @@ final class FakePeers implements Scheduler {
     /** The workers that are connected but receive nothing. */
     final Set<String> frozen = new HashSet<>();
 
-    boolean isUpgraded = true;
     boolean dropsQueries;
     Optional<String> leader = Optional.empty();
     int queries;
@@ -145,11 +144,6 @@ final class FakePeers implements Scheduler {
                             new PartitionRoute(
                                     0, 1, Optional.of(member), 1, new Configuration(List.of(member), 1), List.of())));
             return new ClusterMap(1, Optional.empty(), 1, 1, 1, routes, addresses);
-        }
-
-        @Override
-        public boolean isUpgraded() {
-            return isUpgraded;
         }
 
         @Override

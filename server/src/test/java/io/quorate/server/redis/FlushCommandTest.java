@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.RunRequest;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.FlushCommand;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -53,16 +52,15 @@ class FlushCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"FLUSHALL", "flushall async", "FLUSHALL SYNC", "FLUSHDB", "FLUSHDB ASYNC", "FLUSHDB sync"})
+    @ValueSource(strings = {"FLUSHALL", "flushall async", "FLUSHALL SYNC"})
     void eachPartitionIsClearedByOneWrite(String line) {
-        cluster.level = line.startsWith("FLUSHDB") ? FeatureLevel.V0_3 - 1 : FeatureLevel.V0_3;
+
         store("{t}", 200);
         store("k", 500);
         assertThat(connection.call(line)).isEqualTo("+OK");
         assertThat(cluster.records).isEmpty();
         assertThat(cluster.writes)
                 .allMatch(WriteRequest::clears)
-                .allMatch(write -> Databases.isFlushKey(write.key()) == line.startsWith("FLUSHDB"))
                 .extracting(write -> cluster.partition(write.key().toString()))
                 .containsExactlyInAnyOrderElementsOf(PARTITIONS);
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
@@ -134,5 +132,14 @@ class FlushCommandTest {
             assertThat(each.call("EXEC")).startsWith("-EXECABORT ");
         }
         assertThat(cluster.writes).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHDB", "FLUSHDB ASYNC", "FLUSHDB sync"})
+    void eachLeaderFlushesItsPartOfTheDatabase(String line) {
+        store("k", 500);
+        assertThat(connection.call(line)).isEqualTo("+OK");
+        assertThat(cluster.records).isEmpty();
+        assertThat(cluster.runs).map(RunRequest::partition).containsExactlyInAnyOrderElementsOf(PARTITIONS);
     }
 }

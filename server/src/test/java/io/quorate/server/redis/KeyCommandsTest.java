@@ -3,7 +3,6 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
@@ -39,11 +38,9 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aMultiKeyCommandIsSplitByPartitionDuringAnUpgrade() {
-        cluster.level = FeatureLevel.V0_3 - 1;
+    void multiKeyCommandsSpanPartitions() {
         String pairs = IntStream.range(0, 50).mapToObj(i -> "k" + i + " v" + i).collect(Collectors.joining(" "));
         assertThat(connection.call("MSET " + pairs)).isEqualTo("+OK");
-        assertThat(cluster.writes.size()).isBetween(2, FakeKeyspace.PARTITIONS);
         assertThat(connection.call("MGET k0 nothing k49 k0")).isEqualTo("*4 $2 v0 $-1 $3 v49 $2 v0");
         assertThat(connection.call("EXISTS " + keys(60) + " k0")).isEqualTo(":51");
         assertThat(connection.call("TOUCH k0 k1 nothing")).isEqualTo(":2");

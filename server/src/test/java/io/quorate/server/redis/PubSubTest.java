@@ -10,7 +10,6 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -164,19 +163,6 @@ class PubSubTest {
                 .contains("flags=P db=0 sub=2 psub=1 ssub=0")
                 .doesNotContain("worker=w1");
         assertThat(call(asker, "CLIENT LIST TYPE normal")).doesNotContain("worker=w2");
-    }
-
-    @Test
-    void nothingIsSentToOtherWorkersBeforeTheUpgrade() {
-        cluster.level = FeatureLevel.V0_3 - 1;
-        peers.isUpgraded = false;
-        peers.queries = 0;
-        peers.add("w3", FakeConnection.SCRIPTS);
-
-        assertThat(call(one, "SUBSCRIBE a")).startsWith("-TRYAGAIN SUBSCRIBE is available once");
-        assertThat(call(one, "CLIENT LIST")).contains("worker=w1").doesNotContain("worker=w2");
-        peers.run(5_000);
-        assertThat(peers.queries + peers.feedRequests).isZero();
     }
 
     @Test

@@ -10,8 +10,6 @@ import io.quorate.server.redis.execution.RedisLimits;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** MULTI, EXEC and WATCH: atomic, in one log entry, and only if the watched keys are unchanged. */
 class TransactionsTest {
@@ -37,27 +35,6 @@ class TransactionsTest {
         assertThat(connection.call("DEL {t}a {t}b")).isEqualTo("+QUEUED");
         assertThat(connection.call("EXEC")).isEqualTo("*5 +OK :3 +PONG $1 3 :1");
         assertThat(cluster.runs).hasSize(1);
-    }
-
-    @Test
-    void duringAnUpgradeATransactionIsWrittenConditionally() {
-        cluster.level = 3;
-        cluster.store("{t}a", "x");
-        connection.call("MULTI");
-        connection.call("APPEND {t}a y");
-        connection.call("GET {t}a");
-        connection.call("SET {t}b 1 NX EX 100");
-        connection.call("SET {t}b 2 NX");
-        connection.call("TTL {t}b");
-        connection.call("INCR {t}a");
-        connection.call("EXISTS {t}a {t}b {t}c");
-        cluster.afterReads.add(() -> cluster.store("{t}a", "z"));
-        connection.send("EXEC");
-        connection.runTimers();
-        assertThat(connection.replies())
-                .isEqualTo("*7 :2 $2 zy +OK $-1 :100 -ERR value is not an integer or out of range :2");
-        assertThat(cluster.writes).hasSize(2);
-        assertThat(cluster.text("{t}a")).isEqualTo("zy");
     }
 
     @Test
@@ -127,13 +104,11 @@ class TransactionsTest {
         assertThat(cluster.runs.getLast().units().getFirst().watched()).hasSize(5);
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, SET d v", "4, SUNION a d"})
-    void partitionsCannotBeSpannedDuringAnUpgradeOrByOneCommandOnCollections(int level, String command) {
-        cluster.level = level;
+    @Test
+    void oneCommandOnCollectionsCannotSpanPartitions() {
         connection.call("MULTI");
         connection.call("SET a v");
-        connection.call(command);
+        connection.call("SUNION a d");
         assertThat(connection.call("EXEC")).startsWith("-CROSSSLOT ");
         assertThat(cluster.records).isEmpty();
         assertThat(connection.call("EXEC")).isEqualTo("-ERR EXEC without MULTI");

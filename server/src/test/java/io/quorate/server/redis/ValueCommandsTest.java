@@ -8,24 +8,15 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.RunOutcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** String and number commands, at the leader and during a rolling upgrade. */
-@ParameterizedClass
-@ValueSource(ints = {3, FeatureLevel.V0_3})
+/** String and number commands. */
 class ValueCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final FakeConnection connection = new FakeConnection(cluster);
-
-    ValueCommandsTest(int level) {
-        cluster.level = level;
-    }
 
     @Test
     void aValueIsWrittenAsBytesAndRead() {
@@ -33,7 +24,6 @@ class ValueCommandsTest {
         assertThat(cluster.records.values())
                 .map(Record::value)
                 .containsExactly(Value.raw(Bytes.utf8("v"), Value.OCTET_STREAM));
-        assertThat(cluster.reads).isEmpty();
         assertThat(connection.call("get k")).isEqualTo("$1 v");
         assertThat(connection.call("GET nothing")).isEqualTo("$-1");
         assertThat(connection.call("STRLEN k")).isEqualTo(":1");
@@ -138,7 +128,6 @@ class ValueCommandsTest {
         assertThat(connection.call("INCRBY n 9")).isEqualTo(":10");
         assertThat(connection.call("DECR n")).isEqualTo(":9");
         assertThat(connection.call("DECRBY n 10")).isEqualTo(":-1");
-        assertThat(cluster.reads).isEmpty();
     }
 
     @Test

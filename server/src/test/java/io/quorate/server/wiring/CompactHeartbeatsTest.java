@@ -32,7 +32,7 @@ class CompactHeartbeatsTest {
     private final List<Message> toWorker = new ArrayList<>();
     private final List<Heartbeat> received = new ArrayList<>();
     private boolean linked = true;
-    private int level;
+    private Optional<String> levelProblem = Optional.empty();
     private long quietMillis = 1_800;
     private Watermark watermark = Watermark.NONE;
     private HeartbeatResponse response = heardAs(0, false);
@@ -47,7 +47,13 @@ class CompactHeartbeatsTest {
 
     private HeartbeatResponse heardAs(long sequence, boolean fullReportWanted) {
         return new HeartbeatResponse.Accepted(
-                CLUSTER, sequence, fullReportWanted, Optional.empty(), Optional.empty(), level);
+                CLUSTER,
+                sequence,
+                fullReportWanted,
+                Optional.empty(),
+                Optional.empty(),
+                FeatureLevel.V0_2,
+                levelProblem);
     }
 
     private static PeerIdentity identity(long incarnation) {
@@ -88,17 +94,17 @@ class CompactHeartbeatsTest {
 
     @Test
     void anUpToDateControllerAcceptsCompactHeartbeats() {
-        assertThat(worker.send(heartbeat(1, List.of()), level, 0)).isFalse();
+        assertThat(worker.send(heartbeat(1, List.of()), 0)).isFalse();
         requestAnswered(1);
 
-        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
         deliver();
 
         assertThat(received).containsExactly(heartbeat(2, List.of()));
         assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
                 .isTrue();
         assertThat(worker.isInFlight()).isFalse();
-        assertThat(worker.send(heartbeat(3, List.of()), level, 0)).isTrue();
+        assertThat(worker.send(heartbeat(3, List.of()), 0)).isTrue();
     }
 
     private void deliver() {
@@ -111,13 +117,13 @@ class CompactHeartbeatsTest {
 
     @Test
     void aBusyWorkerReportsItsWatermarkInCompactForm() {
-        level = FeatureLevel.V0_3;
+
         quietMillis = 0;
         requestAnswered(1);
         watermark = new Watermark(0, 40);
 
         for (int sequence = 2; sequence <= 3; sequence++) {
-            assertThat(worker.send(heartbeat(sequence, List.of()), level, 0)).isTrue();
+            assertThat(worker.send(heartbeat(sequence, List.of()), 0)).isTrue();
             deliver();
             assertThat(received.getLast()).isEqualTo(heartbeat(sequence, List.of()));
         }
@@ -125,17 +131,9 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void belowFeatureLevel4ANewWatermarkRequiresAnHttpHeartbeat() {
-        requestAnswered(1);
-        watermark = new Watermark(0, 40);
-
-        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isFalse();
-    }
-
-    @Test
     void anOvertakenCompactHeartbeatIsIgnored() {
         requestAnswered(1);
-        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
         requestAnswered(3);
 
         deliver();
@@ -147,7 +145,7 @@ class CompactHeartbeatsTest {
     void changesRequireAnHttpHeartbeat() {
         requestAnswered(1);
 
-        assertThat(worker.send(heartbeat(2, List.of(REPORT)), level, 0)).isFalse();
+        assertThat(worker.send(heartbeat(2, List.of(REPORT)), 0)).isFalse();
         assertThat(toController).isEmpty();
     }
 
@@ -173,23 +171,23 @@ class CompactHeartbeatsTest {
     void aResponseWithContentTriggersAnHttpHeartbeat() {
         requestAnswered(1);
         response = heardAs(2, true);
-        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
 
         deliver();
 
         assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
                 .isTrue();
-        assertThat(worker.send(heartbeat(3, List.of()), level, 0)).isFalse();
+        assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
     }
 
     @Test
     void aCompactHeartbeatTimesOutAfterOneSecond() {
         requestAnswered(1);
-        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isTrue();
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
 
         assertThat(worker.hasTimedOut(999 * Now.NANOS_PER_MILLI)).isFalse();
         assertThat(worker.hasTimedOut(1_000 * Now.NANOS_PER_MILLI)).isTrue();
-        assertThat(worker.send(heartbeat(3, List.of()), level, 0)).isFalse();
+        assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
     }
 
     @Test
@@ -197,7 +195,19 @@ class CompactHeartbeatsTest {
         requestAnswered(1);
         linked = false;
 
-        assertThat(worker.send(heartbeat(2, List.of()), level, 0)).isFalse();
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isFalse();
         assertThat(worker.isInFlight()).isFalse();
+    }
+
+    @Test
+    void aNewLevelProblemTriggersAnHttpHeartbeat() {
+        requestAnswered(1);
+        levelProblem = Optional.of("w2 is missing");
+        response = heardAs(2, false);
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
+
+        deliver();
+
+        assertThat(toWorker.getLast()).isEqualTo(new Message.HeartbeatAck(2, false));
     }
 }

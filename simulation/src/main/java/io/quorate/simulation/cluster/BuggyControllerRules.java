@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The controller rules, with the injected bug if there is one. */
-record BuggyControllerRules(Optional<InjectedBug> bug, int partitions) implements ControllerRules {
+record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int oldestPeerLevel) implements ControllerRules {
     private boolean is(InjectedBug candidate) {
         return bug.filter(candidate::equals).isPresent();
     }

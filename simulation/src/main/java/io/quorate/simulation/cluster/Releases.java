@@ -19,8 +19,14 @@ public final class Releases {
 
     /** A third of the seeds start on an older release. */
     Releases(long seed, Stream<String> processes) {
-        olderLevel = Math.floorMod(seed / 7, 3 * FeatureLevel.CURRENT);
-        processes.filter(_ -> olderLevel < FeatureLevel.CURRENT).forEach(older::add);
+        int drawn = Math.floorMod(seed / 7, 3 * FeatureLevel.CURRENT);
+        processes.filter(_ -> drawn < FeatureLevel.CURRENT).forEach(older::add);
+        olderLevel = older.isEmpty() ? FeatureLevel.OLDEST_PEER : drawn;
+    }
+
+    /** The level at which the cluster is created. Simulated controllers accept workers from this level on. */
+    int initialLevel() {
+        return olderLevel;
     }
 
     public Software of(String process) {

@@ -126,7 +126,7 @@ public final class SimulatedCluster {
     }
 
     ControllerRules controllerRules() {
-        return new BuggyControllerRules(bug, topology.partitions());
+        return new BuggyControllerRules(bug, topology.partitions(), releases.initialLevel());
     }
 
     public boolean hasBug(InjectedBug candidate) {

@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
@@ -209,7 +210,7 @@ public final class SimulatedControllers {
                         : release(each));
         boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce
-                && (committedState().level() < GroupChange.LEVEL
+                && (committedState().level() < FeatureLevel.V0_2
                         || new GroupChange(ids(), releases.keySet())
                                 .problem(committedState().level(), releases)
                                 .isPresent())) {
@@ -218,7 +219,7 @@ public final class SimulatedControllers {
         }
         cluster.coverage()
                 .record(joining > 0 ? Coverage.RareEvent.CONTROLLER_ADDED : Coverage.RareEvent.CONTROLLER_REMOVED);
-        cluster.releases().checkReadBy(ids().stream(), GroupChange.LEVEL);
+        cluster.releases().checkReadBy(ids().stream(), FeatureLevel.V0_2);
         setMembers(next);
         if (!hasMajority()
                 || next.stream().filter(each -> !holders.contains(each)).count() >= majority()) {

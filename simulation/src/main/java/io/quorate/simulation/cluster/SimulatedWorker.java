@@ -2,7 +2,6 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
@@ -334,9 +333,7 @@ public final class SimulatedWorker {
 
     /** Returns the watermark for the next heartbeat. */
     Watermark watermark(WorkerCore running) {
-        return cluster.releases().of(id).level() < FeatureLevel.V0_3
-                ? Watermark.NONE
-                : new Watermark(confirmed, running.durableSequence());
+        return new Watermark(confirmed, running.durableSequence());
     }
 
     /** Sets the maximum latency of disk writes; 0 restores the default. */

@@ -388,7 +388,7 @@ public final class TransactionCalls {
                                 .ifPresentOrElse(
                                         failure -> requireFaults(faultFree, failure),
                                         () -> listed(scan.records(), start)))
-                .start(true, TIMEOUT_NANOS);
+                .start(TIMEOUT_NANOS);
     }
 
     /** Single-key writes are not paused, so a page is no snapshot. It must not show a key from before a call that it shows. */

@@ -9,7 +9,6 @@ import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.Table;
 import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.controller.state.GroupChange;
 import io.quorate.server.http.controller.AdminApi;
 import io.quorate.server.http.controller.AdminApi.Group;
 import io.quorate.server.http.controller.AdminApi.GroupUpdate;
@@ -98,9 +97,9 @@ public final class ControllerGroupCommands {
             }
         }
 
-        /** No controller can be added while a member has never reported its version. */
+        /** Up to release 0.3.0, no controller can be added while a member has never reported its version. */
         private boolean blocksFeatureLevel(AdminApi.Health health) {
-            return health.clusterLevel().orElse(FeatureLevel.FIRST) < GroupChange.LEVEL
+            return health.clusterLevel().orElse(FeatureLevel.FIRST) < FeatureLevel.V0_2
                     && health.controllers().orElse(List.of()).stream()
                             .anyMatch(member -> member.id().equals(id) && StatusCommand.isUnreachable(member));
         }

@@ -6,10 +6,12 @@ import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Software;
 import io.quorate.server.http.controller.AdminApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -41,12 +43,14 @@ public final class UpgradeCommand extends AdminCommand {
             if (StatusCommand.isUnreachable(controller)) {
                 found.add("controller " + controller.id() + " is not responding: start it");
             }
+            tooOld("controller ", controller).ifPresent(found::add);
         }
         for (AdminApi.Worker worker : status.workers()) {
             if (!worker.up()) {
                 found.add("worker " + worker.id() + " is " + worker.status()
                         + (worker.status().equals("down") ? ": start it, or forget it" : ": wait"));
             }
+            tooOld("worker ", worker).ifPresent(found::add);
         }
         AdminApi.Summary summary = status.partitions();
         if (!summary.healthy()) {
@@ -60,10 +64,20 @@ public final class UpgradeCommand extends AdminCommand {
         return found;
     }
 
+    private static Optional<String> tooOld(String role, AdminApi.Node node) {
+        Software software = new Software(
+                node.version().orElse(Software.FIRST_RELEASE.version()),
+                node.level().orElse(FeatureLevel.FIRST));
+        return software.lacksPeerLevel()
+                ? Optional.of(Software.tooOld(role + node.id(), software.version()))
+                : Optional.empty();
+    }
+
     static String rollbackAdvice(int clusterLevel, int releaseLevel) {
         return clusterLevel < releaseLevel
                 ? "The cluster is at feature level " + clusterLevel + " and this release supports " + releaseLevel
                         + ": you can roll back until the last node is upgraded."
-                : "The cluster is at this release's feature level, " + releaseLevel + ": older releases are rejected.";
+                : "The cluster is at this release's feature level, " + releaseLevel
+                        + ": you can roll back only to a release that supports it.";
     }
 }

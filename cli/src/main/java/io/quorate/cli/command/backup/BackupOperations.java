@@ -6,8 +6,8 @@ import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AdminClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.BackupText;
-import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.server.http.controller.AdminApi;
 import io.quorate.server.http.controller.AdminApi.Backup;
@@ -119,12 +119,12 @@ public final class BackupOperations {
         post("/admin/restore", new StartRestore(target, Optional.empty(), Optional.empty(), Optional.of(true)));
     }
 
-    /** A cluster that has just started needs a few seconds to raise its feature level. */
+    /** A cluster that an older release has created needs a few seconds to raise its feature level. */
     private BackupStatus post(String path, Object request) throws RequestFailedException {
         poll(
                 admin::health,
                 SHORT_WAIT_POLLS,
-                health -> health.clusterLevel().orElse(BackupState.LEVEL) >= BackupState.LEVEL);
+                health -> health.clusterLevel().orElse(FeatureLevel.V0_2) >= FeatureLevel.V0_2);
         return admin.post(path, request, BackupStatus.class);
     }
 

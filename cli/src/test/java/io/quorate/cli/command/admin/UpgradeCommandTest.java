@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UpgradeCommandTest {
-    private static final String CONTROLLER = "{\"controllers\":[{\"id\":\"c1\",\"version\":\"0.1.0\"}]}";
-    private static final String WORKER = "[{\"id\":\"w1\",\"status\":\"up\"}]";
+    private static final String CONTROLLER = "{\"controllers\":[{\"id\":\"c1\",\"version\":\"0.3.0\",\"level\":4}]}";
+    private static final String WORKER = "[{\"id\":\"w1\",\"status\":\"up\",\"version\":\"0.3.0\",\"level\":4}]";
     private static final String PARTITIONS = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
     private static List<String> blockers(String health, String workers, String partitions) {
@@ -34,7 +34,7 @@ class UpgradeCommandTest {
 
     @Test
     void everyBlockerIsListed() {
-        assertThat(blockers(CONTROLLER.replace("0.1.0", ""), WORKER, PARTITIONS))
+        assertThat(blockers(CONTROLLER.replace("0.3.0", "").replace("4", "0"), WORKER, PARTITIONS))
                 .containsExactly("controller c1 is not responding: start it");
         assertThat(blockers(CONTROLLER, WORKER.replace("up", "down"), PARTITIONS))
                 .containsExactly("worker w1 is down: start it, or forget it");
@@ -49,6 +49,14 @@ class UpgradeCommandTest {
     @Test
     void rollbackIsPossibleUntilTheLastNodeIsUpgraded() {
         assertThat(UpgradeCommand.rollbackAdvice(0, 2)).contains("until the last node is upgraded");
-        assertThat(UpgradeCommand.rollbackAdvice(2, 2)).contains("older releases are rejected");
+        assertThat(UpgradeCommand.rollbackAdvice(2, 2)).contains("only to a release that supports it");
+    }
+
+    @Test
+    void aReleaseBeforeThePreviousOneBlocks() {
+        assertThat(blockers(CONTROLLER, WORKER.replace("0.3.0", "0.2.0").replace("4", "3"), PARTITIONS))
+                .singleElement()
+                .asString()
+                .contains("worker w1 runs release 0.2.0", "install 0.3.0");
     }
 }

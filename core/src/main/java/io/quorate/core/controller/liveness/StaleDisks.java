@@ -1,6 +1,5 @@
 package io.quorate.core.controller.liveness;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.state.ClusterState;
@@ -41,8 +40,7 @@ public final class StaleDisks {
 
     /** Whether a new incarnation's disk is behind the watermark that it reported earlier. */
     boolean isBehind(Heartbeat heartbeat) {
-        return heartbeat.software().level() >= FeatureLevel.V0_3
-                && rules.isStaleDisk(heartbeat.watermark(), watermarks.of(heartbeat.member()));
+        return rules.isStaleDisk(heartbeat.watermark(), watermarks.of(heartbeat.member()));
     }
 
     /**

@@ -21,8 +21,6 @@ import java.util.TreeMap;
 
 /** The layout of access rules, in controller metadata and in the label of a backup. */
 public final class AccessRulesCodec {
-    /** The feature level that access rules require. */
-    static final int LEVEL = 2;
 
     /** The longest key, plus room for the kind and a colon. */
     private static final int MAX_GRANT_BYTES = Limits.MAX_KEY_BYTES + 16;

@@ -267,7 +267,7 @@ public final class ClusterState {
     }
 
     private void change(AccessRules rules, StateChanges changes) {
-        if (level >= AccessRulesCodec.LEVEL && rules.version() == access.version() + 1) {
+        if (level >= FeatureLevel.ACCESS_AND_DRAINS && rules.version() == access.version() + 1) {
             access = rules;
             changes.access();
         }
@@ -277,7 +277,7 @@ public final class ClusterState {
      * A restore fences all partitions with its term. When it ends, the next term starts so that leaders are elected.
      */
     private void change(BackupState next, StateChanges changes) {
-        if (level < BackupState.LEVEL || next.version() != backup.version() + 1) {
+        if (level < FeatureLevel.V0_2 || next.version() != backup.version() + 1) {
             return;
         }
         if (next.isFencing() || backup.isFencing()) {
@@ -320,7 +320,7 @@ public final class ClusterState {
     private void raise(LevelRaised raised, StateChanges changes) {
         if (raised.level() > level) {
             level = raised.level();
-            changes.settings();
+            changes.level();
         }
     }
 

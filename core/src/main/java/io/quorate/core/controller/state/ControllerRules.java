@@ -69,6 +69,11 @@ public interface ControllerRules {
         return learner.hasCaughtUp() && learner.matchIndex() >= targetIndex;
     }
 
+    /** Returns the feature level that a worker must support to be accepted, and at which a new cluster starts. */
+    default int oldestPeerLevel() {
+        return FeatureLevel.OLDEST_PEER;
+    }
+
     /** Returns the lowest feature level of the nodes. A node that has not reported may be running the first release. */
     default int level(Collection<Software> nodes) {
         return nodes.stream().mapToInt(Software::level).min().orElse(FeatureLevel.FIRST);

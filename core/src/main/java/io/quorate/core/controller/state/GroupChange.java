@@ -15,8 +15,6 @@ import java.util.TreeSet;
  * "Consensus: Bridging Theory and Practice", 2014, section 4.1.
  */
 public record GroupChange(Set<String> before, Set<String> after) {
-    /** The feature level that membership changes require. */
-    public static final int LEVEL = 3;
 
     /** The maximum group size: five controllers, plus one during a replacement. */
     public static final int MAX_CONTROLLERS = 6;
@@ -27,8 +25,7 @@ public record GroupChange(Set<String> before, Set<String> after) {
     }
 
     /**
-     * Returns why the change is not allowed now, or empty if it is. The caller checks that every remaining node
-     * supports {@link #LEVEL}.
+     * Returns why the change is not allowed now, or empty if it is.
      *
      * @param software by controller, including the new one; an unreachable one is absent or {@link Software#UNKNOWN}
      */
@@ -45,7 +42,7 @@ public record GroupChange(Set<String> before, Set<String> after) {
             if (release.equals(Software.UNKNOWN)) {
                 return Optional.of("controller " + id + " is unreachable: start it first");
             }
-            if (release.level() < Math.max(clusterLevel, LEVEL)) {
+            if (release.level() < clusterLevel) {
                 return Optional.of("controller " + id + " runs release " + release.version()
                         + ", which cannot read the cluster's data: start it with the same release as the others");
             }

@@ -216,13 +216,13 @@ final class MetadataLayouts {
                     mapVersion,
                     level,
                     f.fieldIf(
-                            level >= AccessRulesCodec.LEVEL,
+                            level >= FeatureLevel.ACCESS_AND_DRAINS,
                             AccessRulesCodec.RULES,
                             Contents::access,
                             AccessRules.NONE),
-                    f.fieldIf(level >= AccessRulesCodec.LEVEL, WORKER_IDS, Contents::drained, List.of()),
-                    f.fieldIf(level >= Salvaged.LEVEL, list(MAX_SALVAGES, SALVAGE), Contents::salvages, List.of()),
-                    f.fieldIf(level >= BackupState.LEVEL, BackupCodecV1.STATE, Contents::backup, BackupState.NONE),
+                    f.fieldIf(level >= FeatureLevel.ACCESS_AND_DRAINS, WORKER_IDS, Contents::drained, List.of()),
+                    f.fieldIf(level >= FeatureLevel.V0_2, list(MAX_SALVAGES, SALVAGE), Contents::salvages, List.of()),
+                    f.fieldIf(level >= FeatureLevel.V0_2, BackupCodecV1.STATE, Contents::backup, BackupState.NONE),
                     f.fieldIf(level >= FeatureLevel.V0_3, byMember(WATERMARK), Contents::watermarks, new TreeMap<>()));
         });
     }

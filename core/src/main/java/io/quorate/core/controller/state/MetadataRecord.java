@@ -89,7 +89,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int level() {
-            return 1;
+            return FeatureLevel.FORGET;
         }
     }
 
@@ -101,7 +101,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int level() {
-            return 2;
+            return FeatureLevel.ACCESS_AND_DRAINS;
         }
     }
 
@@ -121,8 +121,6 @@ public sealed interface MetadataRecord {
             long mapVersion,
             long accessVersion)
             implements MetadataRecord {
-        /** The feature level that a salvage requires. */
-        public static final int LEVEL = 3;
 
         public Salvaged {
             survivors = List.copyOf(survivors);
@@ -131,7 +129,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int level() {
-            return LEVEL;
+            return FeatureLevel.V0_2;
         }
     }
 
@@ -166,7 +164,7 @@ public sealed interface MetadataRecord {
     record AccessChanged(AccessRules rules) implements MetadataRecord {
         @Override
         public int level() {
-            return 2;
+            return FeatureLevel.ACCESS_AND_DRAINS;
         }
     }
 
@@ -174,7 +172,7 @@ public sealed interface MetadataRecord {
     record BackupChanged(BackupState next) implements MetadataRecord {
         @Override
         public int level() {
-            return BackupState.LEVEL;
+            return FeatureLevel.V0_2;
         }
     }
 }

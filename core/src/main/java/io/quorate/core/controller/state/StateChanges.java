@@ -16,6 +16,7 @@ public final class StateChanges {
     private boolean settings;
     private boolean map;
     private boolean access;
+    private boolean level;
 
     void partition(int partition) {
         partitions.set(partition);
@@ -30,6 +31,11 @@ public final class StateChanges {
     void settings() {
         settings = true;
         map = true;
+    }
+
+    void level() {
+        level = true;
+        settings();
     }
 
     void access() {
@@ -65,6 +71,10 @@ public final class StateChanges {
 
     public boolean accessChanged() {
         return access;
+    }
+
+    public boolean levelChanged() {
+        return level;
     }
 
     public boolean mapChanged() {

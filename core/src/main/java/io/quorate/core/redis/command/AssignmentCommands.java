@@ -8,6 +8,7 @@ import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.CommandSpec.Span;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -29,13 +30,13 @@ final class AssignmentCommands {
                 STRING.writes("PSETEX", 4, "Sets a value with a TTL in milliseconds.", setFor(ExpiryOption.Form.PX)),
                 STRING.writes("GETSET", 3, "Sets a value and returns the previous one.", AssignmentCommands::getSet),
                 STRING.writes("MSET", -3, "Sets the values of keys.", AssignmentCommands::setAll)
-                        .withKeys(1, -1, 2),
+                        .withKeys(1, -1, 2, Span.SPLITTABLE),
                 STRING.writes(
                                 "MSETNX",
                                 -3,
                                 "Sets the values of keys only if none of them exists.",
                                 AssignmentCommands::setAllIfAbsent)
-                        .withKeys(1, -1, 2));
+                        .withKeys(1, -1, 2, Span.ATOMIC));
     }
 
     /** As in Redis, an option may be repeated, and all syntax is checked before the expiry time. */

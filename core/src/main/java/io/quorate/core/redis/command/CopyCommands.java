@@ -9,6 +9,7 @@ import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.CommandSpec.Span;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
@@ -24,11 +25,11 @@ final class CopyCommands {
 
     static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                KEY.writes("RENAME", 3, "Renames a key.", CopyCommands::rename).withKeys(1, 2, 1),
+                KEY.writes("RENAME", 3, "Renames a key.", CopyCommands::rename).withKeys(1, 2, 1, Span.ATOMIC),
                 KEY.writes("RENAMENX", 3, "Renames a key unless the new name exists.", CopyCommands::renameIfAbsent)
-                        .withKeys(1, 2, 1),
+                        .withKeys(1, 2, 1, Span.ATOMIC),
                 KEY.writes("COPY", -3, "Copies a value to another key.", CopyCommands::copy)
-                        .withKeys(1, 2, 1)
+                        .withKeys(1, 2, 1, Span.ATOMIC)
                         .withDestination(2));
     }
 

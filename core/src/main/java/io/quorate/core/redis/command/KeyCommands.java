@@ -10,6 +10,7 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.CommandSpec.Span;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -28,14 +29,14 @@ final class KeyCommands {
         return List.of(
                 KEY.writes("DEL", -2, "Deletes keys.", KeyCommands::delete)
                         .with(SpaceUse.NONE)
-                        .withKeys(1, -1, 1),
+                        .withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.writes("UNLINK", -2, "Deletes keys.", KeyCommands::delete)
                         .with(SpaceUse.NONE)
-                        .withKeys(1, -1, 1),
+                        .withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.reads("EXISTS", -2, "Counts the keys that exist.", KeyCommands::count)
-                        .withKeys(1, -1, 1),
+                        .withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.reads("TOUCH", -2, "Counts the keys that exist.", KeyCommands::count)
-                        .withKeys(1, -1, 1),
+                        .withKeys(1, -1, 1, Span.SPLITTABLE),
                 KEY.reads("TYPE", 2, "Returns the type of a value.", KeyCommands::type),
                 CommandFamily.TRANSACTION
                         .reads(
@@ -43,7 +44,7 @@ final class KeyCommands {
                                 -2,
                                 "Aborts the next transaction if one of the keys changes.",
                                 KeyCommands::revisions)
-                        .withKeys(1, -1, 1)
+                        .withKeys(1, -1, 1, Span.ATOMIC)
                         .withFlags(CommandSpec.NO_SCRIPT, "loading", "stale", "fast"));
     }
 

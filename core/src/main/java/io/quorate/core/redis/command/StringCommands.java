@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.CommandSpec.Span;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
@@ -30,7 +31,7 @@ final class StringCommands {
                         "Returns the value of a key.",
                         (arguments, keyspace) -> Values.reply(keyspace, arguments.at(1))),
                 STRING.reads("MGET", -2, "Returns the values of keys.", StringCommands::getAll)
-                        .withKeys(1, -1, 1),
+                        .withKeys(1, -1, 1, Span.SPLITTABLE),
                 STRING.reads("STRLEN", 2, "Returns the length of a value.", StringCommands::length),
                 STRING.writes("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel)
                         .with(SpaceUse.NONE),

@@ -3,7 +3,6 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Reply;
@@ -30,7 +29,7 @@ final class CollectionExecutor {
     }
 
     Partitioning partitioning() {
-        if (service.map().partitions() == 0 || service.featureLevel().isEmpty()) {
+        if (service.map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
         return new Partitioning(service.map().partitions());
@@ -44,10 +43,6 @@ final class CollectionExecutor {
             throw ProblemException.of(settings.access().deny(exchange.caller(), (writes ? "write " : "read ") + key));
         }
         int partition = partitioning().of(key);
-        if (service.featureLevel().orElse(FeatureLevel.FIRST) < FeatureLevel.V0_3) {
-            throw ProblemException.badRequest(
-                    "The cluster has no collections until all of its nodes run release 0.3.0 or later.");
-        }
         var request = new RunRequest(
                 partition,
                 service.map().partitions(),

@@ -7,7 +7,6 @@ import io.quorate.api.Problem;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.CountScan;
@@ -93,9 +92,7 @@ public final class KvPrefixHandler {
                     count.accept(-1);
                     respond(exchange, query, withValues, scan);
                 });
-        page.start(
-                service.featureLevel().orElse(FeatureLevel.FIRST) >= FeatureLevel.V0_3,
-                TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+        page.start(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
 
     private void count(Exchange exchange, Query query) {

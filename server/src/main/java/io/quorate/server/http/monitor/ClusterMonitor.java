@@ -7,7 +7,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.activity.TrafficHistory;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.AlignedTicks;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -42,7 +41,7 @@ public final class ClusterMonitor {
      * The body of {@code /ui/api/overview}.
      *
      * @param intervalMillis the time between two points
-     * @param level the cluster's feature level; below 4, the workers are not polled
+     * @param level the cluster's feature level
      * @param releases of the controllers and workers, by ID
      * @param certificateEndMillis when this controller's certificate expires, if that is soon
      */
@@ -113,7 +112,7 @@ public final class ClusterMonitor {
             Consumer<Map<String, T>> callback) {
         Map<String, WorkerAddress> workers = service.map().workers();
         Map<String, T> responses = new TreeMap<>();
-        if (workers.isEmpty() || service.status().clusterLevel() < FeatureLevel.V0_3) {
+        if (workers.isEmpty()) {
             callback.accept(responses);
             return;
         }

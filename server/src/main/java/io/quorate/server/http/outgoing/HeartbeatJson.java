@@ -36,13 +36,12 @@ public final class HeartbeatJson {
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .build();
 
-    /** Defaults for the members that release 0.1.0 does not send. */
+    /** Defaults for optional members. Even a heartbeat of release 0.1.0 is read, so that the response can say what to do. */
     private static final ObjectNode DEFAULTS = MAPPER.createObjectNode()
             .put("stopped", 0)
             .put("diskLow", false)
             .put("accessVersion", 0)
-            .put("level", 0)
-            .putNull("access")
+            .putNull("levelProblem")
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
@@ -54,6 +53,10 @@ public final class HeartbeatJson {
 
     /** An optional member of {@code software}; defaults to false. */
     private static final String CERTIFIED = "certified";
+
+    private static final HeartbeatResponse CONTROLLER_TOO_OLD = new HeartbeatResponse.Rejected(
+            HeartbeatResponse.Rejected.Kind.OTHER_SETTINGS,
+            Software.tooOld("the active controller", "0.2.0 or earlier"));
 
     private HeartbeatJson() {}
 
@@ -115,9 +118,6 @@ public final class HeartbeatJson {
         if (received.path("software") instanceof ObjectNode members && !members.has(CERTIFIED)) {
             members.put(CERTIFIED, false);
         }
-        if (received.path("map") instanceof ObjectNode map) {
-            map.withObjectProperty("regions");
-        }
         return DEFAULTS.deepCopy().setAll(received);
     }
 
@@ -127,6 +127,10 @@ public final class HeartbeatJson {
             boolean known = tree.isObject()
                     && tree.path("version").isInt()
                     && tree.path("version").intValue() == VERSION;
+            // Controllers report the feature level since release 0.3.0.
+            if (known && type == HeartbeatResponse.class && tree.has("fullReportWanted") && !tree.has("level")) {
+                return Optional.of(type.cast(CONTROLLER_TOO_OLD));
+            }
             return known ? Optional.of(MAPPER.treeToValue(withDefaults((ObjectNode) tree), type)) : Optional.empty();
         } catch (JacksonException | IllegalArgumentException malformed) {
             return Optional.empty();

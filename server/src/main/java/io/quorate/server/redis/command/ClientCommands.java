@@ -115,9 +115,7 @@ public final class ClientCommands {
         }
         List<Bytes> type = type(arguments);
         Supplier<String> own = () -> lines(client.registry(), ofType(type));
-        if (!client.cluster().isUpgraded()) {
-            return Prepared.ofReply(new Reply.Verbatim(own.get()));
-        }
+
         return Prepared.deferredReply(callback -> client.settings()
                 .shared()
                 .peers()

@@ -1,6 +1,5 @@
 package io.quorate.server.redis.command;
 
-import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.command.LeaderCommands;
@@ -8,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -18,21 +16,7 @@ public final class CommandTable {
     private static final Map<String, CommandSpec<Preparation>> BY_NAME = byName();
     private static final List<CommandSpec<Preparation>> SORTED = List.copyOf(new TreeMap<>(BY_NAME).values());
 
-    /** The commands on keys of release 0.2.0. Only these run by compare-and-set during a rolling upgrade. */
-    private static final Set<String> BEFORE_UPGRADE = Set.of(
-            ("APPEND DECR DECRBY DEL EXISTS EXPIRE EXPIREAT EXPIRETIME GET GETDEL GETEX GETRANGE GETSET INCR INCRBY"
-                            + " INCRBYFLOAT MGET MSET MSETNX PERSIST PEXPIRE PEXPIREAT PEXPIRETIME PSETEX PTTL SET SETEX SETNX"
-                            + " SETRANGE STRLEN TOUCH TTL TYPE UNLINK WATCH")
-                    .split(" "));
-
     private CommandTable() {}
-
-    /** Whether the command requires feature level 4. */
-    public static boolean needsUpgrade(CommandSpec<?> spec) {
-        return spec.family() == CommandFamily.SCRIPT
-                || spec.family() == CommandFamily.PUBSUB
-                || (spec.hasKeys() && !BEFORE_UPGRADE.contains(spec.name()));
-    }
 
     /** A gateway's command replaces the leader's command of the same name. */
     private static Map<String, CommandSpec<Preparation>> byName() {
@@ -61,7 +45,7 @@ public final class CommandTable {
             return (arguments, _) -> new Prepared.Keyed(spec, arguments, Optional.empty());
         }
         return (arguments, client) ->
-                Prepared.ofReply(spec.handler().run(arguments, client.cluster().localKeyspace(_ -> Optional.empty())));
+                Prepared.ofReply(spec.handler().run(arguments, client.cluster().localKeyspace()));
     }
 
     /** @param name in upper case */

@@ -55,9 +55,7 @@ final class ConnectionCommands {
         if (database < 0 || database >= Databases.COUNT) {
             throw new CommandException(Errors.NO_SUCH_DATABASE);
         }
-        if (database > 0) {
-            client.cluster().requireUpgraded("a database other than 0");
-        }
+
         client.select((int) database);
         return Prepared.ofReply(Reply.OK);
     }

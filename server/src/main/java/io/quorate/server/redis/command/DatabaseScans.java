@@ -97,9 +97,7 @@ final class DatabaseScans implements AtomicPage.Host {
         Supplier<MergedScan> scans =
                 () -> new MergedScan(partitions(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
         new AtomicPage(this, partitions(), prefix, scans, callback)
-                .start(
-                        cluster.isUpgraded(),
-                        TimeUnit.MILLISECONDS.toNanos(cluster.settings().commandTimeoutMillis()));
+                .start(TimeUnit.MILLISECONDS.toNanos(cluster.settings().commandTimeoutMillis()));
     }
 
     @Override

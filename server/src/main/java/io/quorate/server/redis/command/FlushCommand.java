@@ -27,8 +27,7 @@ import java.util.function.Consumer;
 
 /**
  * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL removes
- * all keys. For FLUSHDB, each leader decides which keys belong to the database. Below feature level 4, FLUSHDB is a clear
- * of all keys with a {@linkplain Databases#flushKey key} that protects the other databases.
+ * all keys. For FLUSHDB, each leader decides which keys belong to the database.
  *
  * <p>After the first failure no further partition is started, and completed deletions are not rolled back.
  */
@@ -47,9 +46,6 @@ public final class FlushCommand {
     /** Empty for all databases. */
     private final OptionalInt database;
 
-    /** Whether this is a FLUSHDB below feature level 4, which a leader of release 0.2.0 must understand. */
-    private final boolean isCompatible;
-
     private final Consumer<Reply> callback;
     private final BitSet started = new BitSet();
     private long lastCandidate;
@@ -65,7 +61,6 @@ public final class FlushCommand {
         this.ackTracker = ackTracker;
         this.caller = caller;
         this.database = database;
-        this.isCompatible = database.equals(OptionalInt.of(0)) && !cluster.isUpgraded();
         this.callback = callback;
     }
 
@@ -96,7 +91,7 @@ public final class FlushCommand {
         while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started.cardinality() < partitions) {
             inFlight++;
             Bytes key = keyOfNext();
-            if (database.isEmpty() || isCompatible) {
+            if (database.isEmpty()) {
                 clear(key);
             } else {
                 clearDatabase(database.getAsInt(), key);
@@ -112,9 +107,7 @@ public final class FlushCommand {
     private Bytes keyOfNext() {
         while (true) {
             lastCandidate++;
-            Bytes candidate = isCompatible
-                    ? Databases.flushKey(lastCandidate)
-                    : Databases.stored(database.orElse(0), Bytes.utf8(Long.toString(lastCandidate)));
+            Bytes candidate = Databases.stored(database.orElse(0), Bytes.utf8(Long.toString(lastCandidate)));
             int partition = partitioning.of(candidate);
             if (!started.get(partition)) {
                 started.set(partition);

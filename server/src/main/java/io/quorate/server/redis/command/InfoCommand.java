@@ -63,7 +63,9 @@ final class InfoCommand {
                     .filter(database -> permissions.canRead(Databases.prefix(database)))
                     .boxed()
                     .toList();
-            if (!wanted.contains(KEYSPACE) || readable.isEmpty() || !cluster.isUpgraded()) {
+            if (!wanted.contains(KEYSPACE)
+                    || readable.isEmpty()
+                    || cluster.partitioning().isEmpty()) {
                 otherwise.run();
             } else {
                 registry.listings.run(

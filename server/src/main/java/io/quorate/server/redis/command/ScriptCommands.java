@@ -53,6 +53,7 @@ final class ScriptCommands {
                 0,
                 spec.movableKeys(),
                 spec.spaceUse(),
+                spec.span(),
                 summary,
                 (arguments, client) -> {
                     ScriptCalls.keyCount(arguments);

@@ -61,7 +61,6 @@ final class ServerCommands {
                 .flatMap(KeyspaceEvents::parse)
                 .orElseThrow(() -> new CommandException("ERR CONFIG SET failed (possibly related to argument '"
                         + NotificationConfig.NAME + "') - Invalid event class character. Use 'Ag$lshzxeKEtmdn'."));
-        client.cluster().requireUpgraded("CONFIG SET");
         return new Prepared.Exclusive((_, _, callback) -> new NotificationConfig(client, callback).set(flags));
     }
 
@@ -99,7 +98,7 @@ final class ServerCommands {
         };
         values.keySet().removeIf(isWanted.negate());
         if (!isWanted.test(NotificationConfig.NAME)
-                || !client.cluster().isUpgraded()
+                || client.cluster().partitioning().isEmpty()
                 || client.transaction().isPresent()) {
             return Prepared.ofReply(pairs(values));
         }

@@ -1,16 +1,12 @@
 package io.quorate.server.redis.execution;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
-import io.quorate.api.ReadOutcome;
-import io.quorate.api.ReadRequest;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.ClientMemory;
@@ -19,7 +15,6 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
-import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RunOutcome;
@@ -99,37 +94,24 @@ public final class Cluster {
         return Optional.ofNullable(partitioning);
     }
 
-    /** Returns the partitioning, or rejects the command until the map and the feature level are known. */
+    /** Returns the partitioning, or rejects the command until the map is known. */
     public Partitioning requirePartitioning() throws CommandException {
-        if (partitioning().isEmpty() || service.featureLevel().isEmpty()) {
+        if (partitioning().isEmpty()) {
             throw new CommandException(NOT_READY.text());
         }
         return partitioning().orElseThrow();
-    }
-
-    /** Whether every node runs Redis commands at the leader. */
-    public boolean isUpgraded() {
-        return service.featureLevel().orElse(FeatureLevel.FIRST) >= FeatureLevel.V0_3;
-    }
-
-    /** Rejects a feature during a rolling upgrade from a release that lacks it. */
-    public void requireUpgraded(String feature) throws CommandException {
-        if (!isUpgraded()) {
-            requirePartitioning();
-            throw Errors.awaitsUpgrade(feature);
-        }
     }
 
     public ScriptEngine scripts() {
         return settings.scripts();
     }
 
-    /** Returns a keyspace of database 0 for commands that run on this worker, by its clock. */
-    public Keyspace localKeyspace(PartitionView source) {
+    /** Returns an empty keyspace of database 0 for commands that run on this worker, by its clock. */
+    public Keyspace localKeyspace() {
         long now = InjectedFaults.wallMillis();
         return new Keyspace(
                 new Keyspace.Context(0, now, settings.maxValueBytes(), KeyspaceEvents.NONE, RedisEnvironment.NONE),
-                source);
+                _ -> Optional.empty());
     }
 
     public void run(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
@@ -178,11 +160,6 @@ public final class Cluster {
                 onFailure.accept(failure);
             }
         };
-    }
-
-    void read(Bytes key, Consumer<ReadOutcome> callback) {
-        service.as(caller.get())
-                .read(ReadRequest.linearizable(key), settings.commandTimeoutMillis(), guarded(callback));
     }
 
     public void write(WriteRequest request, Consumer<Outcome> callback) {

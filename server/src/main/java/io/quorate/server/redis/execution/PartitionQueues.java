@@ -204,16 +204,7 @@ public final class PartitionQueues {
         queue.isInFlight = true;
         inFlight++;
         Call first = queue.calls.getFirst().call();
-        if (!cluster.isUpgraded()) {
-            new CompareAndSet(
-                            cluster,
-                            first.partition(),
-                            first.unit().get(),
-                            ackTracker,
-                            reply -> complete(queue, List.of(reply)))
-                    .start();
-            return;
-        }
+
         RunRequest request = request(queue, first);
         cluster.run(first.caller(), request, outcome -> {
             List<Reply> replies = replies(request, outcome);

@@ -1,6 +1,5 @@
 /**
- * Sends Redis commands to the cluster. {@code PartitionQueues} batches the {@code Call}s of a connection by partition. During a
- * rolling upgrade, {@code CompareAndSet} runs them at the gateway instead.
+ * Sends Redis commands to the cluster. {@code PartitionQueues} batches the {@code Call}s of a connection by partition.
  */
 @NullMarked
 package io.quorate.server.redis.execution;

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Sends a query to all other workers over the peer links, and answers theirs. Nothing is sent below feature level 4.
+ * Sends a query to all other workers over the peer links, and answers theirs.
  * Confined to the event loop.
  */
 public final class PeerQueries {
@@ -40,9 +40,6 @@ public final class PeerQueries {
     /** The worker's view of the cluster, and its links. */
     public interface Network {
         ClusterMap map();
-
-        /** Whether the cluster has reached feature level 4. */
-        boolean isUpgraded();
 
         /** Returns false if the message was dropped. */
         boolean send(String worker, Message.Query query);
@@ -112,7 +109,7 @@ public final class PeerQueries {
     }
 
     private boolean send(String worker, Message.Query query) {
-        boolean isSent = network.isUpgraded() && network.send(worker, query);
+        boolean isSent = network.send(worker, query);
         if (!isSent) {
             reportMissedLater(worker);
         }
@@ -129,10 +126,8 @@ public final class PeerQueries {
     }
 
     private void reportMissed(String worker) {
-        if (connected.contains(worker) && network.isUpgraded()) {
+        if (connected.contains(worker)) {
             onMissed.accept(worker);
-        } else if (connected.contains(worker)) {
-            reportMissedLater(worker);
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.backup.BackupScheduler;
@@ -135,8 +136,8 @@ final class BackupCoordinator implements BackupService {
             String target, Function<Archive, T> work, Consumer<T> then, Consumer<Optional<String>> onRejected) {
         if (state.partitions().isEmpty()) {
             onRejected.accept(Optional.of("The cluster has no partitions yet. Start its workers."));
-        } else if (state.level() < BackupState.LEVEL) {
-            onRejected.accept(loop.core().levelProblem(BackupState.LEVEL));
+        } else if (state.level() < FeatureLevel.V0_2) {
+            onRejected.accept(loop.core().levelProblem(FeatureLevel.V0_2));
         } else {
             RunningBackup.runOnTarget(loop, () -> work.apply(Archive.at(target, secrets)), then, onRejected);
         }

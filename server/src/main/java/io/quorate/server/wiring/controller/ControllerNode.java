@@ -307,6 +307,9 @@ public final class ControllerNode {
 
     /** Probes the other controllers for their releases, which determine the feature level. */
     private void probeControllers() {
+        if (loop.core().state().level() < FeatureLevel.OLDEST_PEER) {
+            group.checkReleases();
+        }
         if (loop.core().active()) {
             adminPassword.ifPresent(password -> password.createAdministrator(Objects.requireNonNull(service)));
             group.refresh();
@@ -346,7 +349,7 @@ public final class ControllerNode {
                 case LinkState.Refused _ -> Link.REFUSED;
             };
             loop.input(new ControllerInput.LinkChanged(peerId, link));
-            if (link == Link.CONNECTED && loop.core().state().level() > FeatureLevel.FIRST) {
+            if (link == Link.CONNECTED) {
                 loop.send(peerId, group.addresses());
             }
         }

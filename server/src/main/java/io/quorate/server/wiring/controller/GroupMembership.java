@@ -13,6 +13,7 @@ import io.quorate.server.http.outgoing.HttpAddress;
 import io.quorate.server.metadata.ControllerPeer;
 import io.quorate.server.metadata.RatisMetadataLog;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class GroupMembership implements GroupService {
     private final Supplier<Software> software;
     private final Supplier<ControllerPeer> self;
     private final Supplier<Optional<RatisMetadataLog>> log;
+    private final Set<String> tooOld = new HashSet<>();
     private Map<String, String> announced = Map.of();
     private boolean changing;
 
@@ -97,10 +99,19 @@ final class GroupMembership implements GroupService {
     /** Reports the members' releases to the core, and changed addresses to the workers. Active controller only. */
     void refresh() {
         probe(releases -> loop.input(new ControllerInput.ControllersProbed(releases)));
-        if (loop.core().state().level() >= GroupChange.LEVEL && !announced.equals(others())) {
+        if (!announced.equals(others())) {
             announced = others();
             loop.core().state().workers().keySet().forEach(worker -> loop.send(worker, addresses()));
         }
+    }
+
+    /** Logs each controller that is too old, once. */
+    void checkReleases() {
+        probe(releases -> releases.forEach((id, release) -> {
+            if (release.lacksPeerLevel() && tooOld.add(id)) {
+                LOG.error("{}", Software.tooOld("Controller " + id, release.version()));
+            }
+        }));
     }
 
     private void probe(Consumer<SortedMap<String, Software>> callback) {

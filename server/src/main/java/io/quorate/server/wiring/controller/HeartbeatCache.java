@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.controller;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -9,6 +8,7 @@ import io.quorate.server.peer.PeerIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -22,8 +22,8 @@ public final class HeartbeatCache {
         void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
     }
 
-    /** A full heartbeat and the feature level in its response. */
-    private record LastHeartbeat(Heartbeat heartbeat, int level) {}
+    /** A full heartbeat and what its response said about the feature level. */
+    private record LastHeartbeat(Heartbeat heartbeat, int level, Optional<String> levelProblem) {}
 
     private final Listener listener;
     private final BiConsumer<String, Message> link;
@@ -38,14 +38,13 @@ public final class HeartbeatCache {
     }
 
     /**
-     * Records a full heartbeat and its response. Tells the worker that compact heartbeats suffice; below feature level 4, only if it is quiescing.
+     * Records a full heartbeat and its response. Tells the worker that compact heartbeats suffice.
      */
     public void record(Heartbeat heartbeat, HeartbeatResponse response) {
         if (response instanceof HeartbeatResponse.Accepted accepted) {
-            last.put(heartbeat.worker(), new LastHeartbeat(heartbeat, accepted.level()));
-            if (heartbeat.quietMillis() > 0 || accepted.level() >= FeatureLevel.V0_3) {
-                link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
-            }
+            last.put(heartbeat.worker(), new LastHeartbeat(heartbeat, accepted.level(), accepted.levelProblem()));
+
+            link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
         } else {
             last.remove(heartbeat.worker());
         }
@@ -66,18 +65,18 @@ public final class HeartbeatCache {
             return;
         }
         Heartbeat expanded = expand(before.heartbeat(), idle, message.durableSequence());
-        last.put(worker.id(), new LastHeartbeat(expanded, before.level()));
+        last.put(worker.id(), new LastHeartbeat(expanded, before.level(), before.levelProblem()));
         listener.heartbeat(
                 expanded,
                 response -> link.accept(
-                        worker.id(),
-                        new Message.HeartbeatAck(idle.sequence(), hasNoUpdates(response, before.level()))));
+                        worker.id(), new Message.HeartbeatAck(idle.sequence(), hasNoUpdates(response, before))));
     }
 
-    private static boolean hasNoUpdates(HeartbeatResponse response, int knownLevel) {
+    private static boolean hasNoUpdates(HeartbeatResponse response, LastHeartbeat before) {
         return response instanceof HeartbeatResponse.Accepted accepted
                 && !accepted.fullReportWanted()
-                && accepted.level() == knownLevel
+                && accepted.level() == before.level()
+                && accepted.levelProblem().equals(before.levelProblem())
                 && accepted.map().isEmpty()
                 && accepted.access().isEmpty();
     }

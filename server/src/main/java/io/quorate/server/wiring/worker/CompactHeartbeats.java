@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
@@ -36,16 +35,12 @@ public final class CompactHeartbeats {
     /**
      * Sends the heartbeat in compact form if it has no changes and a controller accepts that form. Otherwise the caller
      * must send it over HTTP.
-     *
-     * @param level the cluster's feature level
      */
-    public boolean send(Heartbeat heartbeat, int level, long nowNanos) {
+    public boolean send(Heartbeat heartbeat, long nowNanos) {
         Watermark before = reported;
         reported = heartbeat.watermark();
         boolean hasAdvanced = !reported.equals(before);
-        if (controller.isEmpty()
-                || hasChanges(heartbeat)
-                || (hasAdvanced && (level < FeatureLevel.V0_3 || reported.confirmed() != before.confirmed()))) {
+        if (controller.isEmpty() || hasChanges(heartbeat) || reported.confirmed() != before.confirmed()) {
             return false;
         }
         var idle = new Message.IdleHeartbeat(

@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
@@ -29,6 +30,10 @@ final class HeartbeatSender {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
     private static final int MAX_REPORTS = 1_024;
     private static final long DUPLICATE_TIMEOUT_NANOS = 10_000_000_000L;
+
+    /** A controller of release 0.3.0 does not say what blocks the feature level, and it accepts older workers. */
+    private static final String UNEXPLAINED_LEVEL = "'quorate status' names the nodes that block it: start or remove"
+            + " those that are missing, and install 0.3.0 first on those that run an older release.";
 
     /** Receives the responses that concern the worker itself. */
     interface Listener {
@@ -63,6 +68,7 @@ final class HeartbeatSender {
     private long duplicateSinceNanos;
     private boolean stopped;
     private String loggedReason = "";
+    private String levelProblem = "";
 
     HeartbeatSender(
             Vertx vertx,
@@ -143,7 +149,7 @@ final class HeartbeatSender {
             inFlight = true;
             resend = false;
             Heartbeat heartbeat = heartbeat();
-            if (!compact.send(heartbeat, loop.core().level(), loop.now().monotonicNanos())) {
+            if (!compact.send(heartbeat, loop.now().monotonicNanos())) {
                 client.send(heartbeat, this::handleResponse);
             }
         }
@@ -283,11 +289,22 @@ final class HeartbeatSender {
             // The controller resends its directives when it receives the confirmation.
             resend = true;
         }
+        if (ack.level() < FeatureLevel.V0_3) {
+            reportLevelProblem(ack.level(), ack.levelProblem().orElse(UNEXPLAINED_LEVEL));
+        }
         loop.input(core -> {
             core.level(ack.level());
             core.registered(loop.now());
             ack.map().ifPresent(map -> core.map(map, loop.now()));
         });
+    }
+
+    private void reportLevelProblem(int level, String problem) {
+        if (!problem.equals(levelProblem)) {
+            levelProblem = problem;
+            LOG.info("The cluster is at feature level {}, too low for Redis commands. {}", level, problem);
+            loop.input(core -> core.levelProblem(problem, loop.now()));
+        }
     }
 
     /** Logs only the first of consecutive heartbeat failures. Reads and writes are unaffected by them. */

@@ -29,7 +29,6 @@ import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -157,11 +156,6 @@ final class LocalWorkerService implements WorkerService {
                 request,
                 timeoutMillis,
                 audited(run, response -> callback.accept(((ClientReply.Executed) response).outcome())));
-    }
-
-    @Override
-    public OptionalInt featureLevel() {
-        return loop.core().isRegistered() ? OptionalInt.of(loop.core().level()) : OptionalInt.empty();
     }
 
     @Override

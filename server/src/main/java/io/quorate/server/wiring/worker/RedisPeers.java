@@ -1,7 +1,6 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
@@ -33,11 +32,6 @@ record RedisPeers(Context context, WorkerLoop loop, PeerLinks links) implements 
     @Override
     public ClusterMap map() {
         return loop.core().map();
-    }
-
-    @Override
-    public boolean isUpgraded() {
-        return loop.core().level() >= FeatureLevel.V0_3;
     }
 
     @Override

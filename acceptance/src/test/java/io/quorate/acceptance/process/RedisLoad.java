@@ -1,49 +1,45 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.MixedReleaseCluster;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * A Redis client that sends string commands to its own keys and checks every reply. Like a client behind a load
+ * A Redis client that sends commands to its own keys and checks every reply. Like a client behind a load
  * balancer, it uses another worker while its preferred one is not ready. One thread runs it; any may read its counts.
  */
 @SuppressWarnings("deprecation")
-final class RedisStringLoad implements AutoCloseable {
+final class RedisLoad implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
 
-    /**
-     * Until the upgrade ends, a write's outcome is unknown if a deposed leader is too slow to report it, as on an
-     * overloaded machine. A defect in leader transfers would affect far more writes.
-     */
-    private static final int MAX_UNKNOWN = 2;
+    /** Long enough that the list soon has several pages. */
+    private static final String ELEMENT = "x".repeat(512);
 
     private final MixedReleaseCluster cluster;
-    private final Path earlier;
     private final String preferred;
     private final Map<String, Long> counters = new HashMap<>();
     private final AtomicInteger rounds = new AtomicInteger();
-    private final AtomicInteger reconnections = new AtomicInteger();
     private String worker;
     private Jedis redis;
-    private int unknown;
 
     /** For each counter, the increments without a reply since its last reply. */
     private final Map<String, Integer> unanswered = new HashMap<>();
 
-    RedisStringLoad(MixedReleaseCluster cluster, Path earlier, String preferred) {
+    RedisLoad(MixedReleaseCluster cluster, String preferred) {
         this.cluster = cluster;
-        this.earlier = earlier;
         this.preferred = preferred;
         this.worker = preferred;
         this.redis = connect(cluster, preferred);
@@ -51,6 +47,16 @@ final class RedisStringLoad implements AutoCloseable {
 
     static Jedis connect(MixedReleaseCluster cluster, String worker) {
         return new Jedis("127.0.0.1", cluster.redisPort(worker), TIMEOUT_MILLIS);
+    }
+
+    /** In a new cluster of release 0.3.0, a worker rejects scripts until it has learned the feature level. */
+    static void awaitFeatureLevel(MixedReleaseCluster cluster, String worker) {
+        try (Jedis redis = connect(cluster, worker)) {
+            await(worker + " runs scripts")
+                    .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
+                    .ignoreException(JedisDataException.class)
+                    .until(() -> redis.eval("return 1").equals(1L));
+        }
     }
 
     /** Sends each kind of command once. Throws if a reply is an error or has the wrong value. */
@@ -61,7 +67,10 @@ final class RedisStringLoad implements AutoCloseable {
             }
             increment("incr", key -> redis.incr(key));
             increment("append", key -> redis.append(key, "x"));
-            increment("multi", this::incrementInTransaction);
+            increment("list", key -> redis.rpush(key, ELEMENT));
+            increment("script", key -> (Long) redis.eval("return redis.call('HINCRBY', KEYS[1], 'n', 1)", 1, key));
+            increment("multi", key -> incrementInTransaction(key, "{" + key + "}text"));
+            increment("spanning", key -> incrementInTransaction(key, inAnotherPartition(key)));
             String value = Integer.toString(rounds.get());
             assertThat(redis.set(key("set"), value)).isEqualTo("OK");
             assertThat(redis.get(key("set"))).isEqualTo(value);
@@ -73,24 +82,22 @@ final class RedisStringLoad implements AutoCloseable {
                     .as("%s is being restarted: %s", worker, broken)
                     .isTrue();
             moveTo(worker.equals("w4") ? "w3" : "w4");
-        } catch (JedisDataException error) {
-            if (!isCausedByOverload(String.valueOf(error.getMessage()))) {
-                throw error;
-            }
         }
     }
 
-    /** The earlier release also passes on the rejections of a leader whose followers are slow. */
-    private boolean isCausedByOverload(String error) {
-        return error.startsWith("UNKNOWN")
-                ? ++unknown <= MAX_UNKNOWN
-                : cluster.runs(worker, earlier) && (error.startsWith("NOREPLICAS") || error.startsWith("TRYAGAIN"));
+    private static String inAnotherPartition(String key) {
+        return IntStream.range(0, 100)
+                .mapToObj(number -> key + number)
+                .filter(other -> ClusterUnderTest.partition(other, MixedReleaseCluster.PARTITIONS)
+                        != ClusterUnderTest.partition(key, MixedReleaseCluster.PARTITIONS))
+                .findFirst()
+                .orElseThrow();
     }
 
-    private long incrementInTransaction(String key) {
+    private long incrementInTransaction(String counter, String text) {
         Transaction transaction = redis.multi();
-        transaction.incr("{" + key + "}count");
-        transaction.append("{" + key + "}text", "x");
+        transaction.incr(counter);
+        transaction.append(text, "x");
         List<Object> replies = transaction.exec();
         assertThat(replies.getLast()).isEqualTo(replies.getFirst());
         return (Long) replies.getFirst();
@@ -114,7 +121,6 @@ final class RedisStringLoad implements AutoCloseable {
         close();
         worker = next;
         redis = connect(cluster, next);
-        reconnections.incrementAndGet();
     }
 
     String worker() {
@@ -123,11 +129,6 @@ final class RedisStringLoad implements AutoCloseable {
 
     int rounds() {
         return rounds.get();
-    }
-
-    /** How often the client has moved to another worker. */
-    int reconnections() {
-        return reconnections.get();
     }
 
     @Override
