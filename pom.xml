@@ -88,6 +88,7 @@
 
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <palantir.version>2.103.0</palantir.version>
   </properties>
 

@@ -44,4 +44,70 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Compares the three public jars, of which this is built last, with the last release. ./quorate sets the property. -->
+      <id>api-compatibility</id>
+      <activation>
+        <property>
+          <name>quorate.released.api</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>${japicmp.version}</version>
+            <configuration>
+              <oldVersions>
+                <oldVersion implementation="japicmp.maven.ConfigurationFile">
+                  <path>${quorate.released.api}/api.jar</path>
+                </oldVersion>
+                <oldVersion implementation="japicmp.maven.ConfigurationFile">
+                  <path>${quorate.released.api}/client.jar</path>
+                </oldVersion>
+                <oldVersion implementation="japicmp.maven.ConfigurationFile">
+                  <path>${quorate.released.api}/junit.jar</path>
+                </oldVersion>
+              </oldVersions>
+              <newVersions>
+                <newVersion implementation="japicmp.maven.ConfigurationFile">
+                  <path>${project.basedir}/../api/target/quorate-api-${project.version}.jar</path>
+                </newVersion>
+                <newVersion implementation="japicmp.maven.ConfigurationFile">
+                  <path>${project.basedir}/../client/target/quorate-client-${project.version}.jar</path>
+                </newVersion>
+                <newVersion implementation="japicmp.maven.ConfigurationFile">
+                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                </newVersion>
+              </newVersions>
+              <parameter>
+                <!-- The exported packages, without their subpackages. -->
+                <includes>
+                  <include>io.quorate.api</include>
+                  <include>io.quorate.client</include>
+                  <include>io.quorate.client.lock</include>
+                  <include>io.quorate.client.transaction</include>
+                  <include>io.quorate.test</include>
+                </includes>
+                <includeExclusively>true</includeExclusively>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              </parameter>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -26,7 +26,7 @@ class RandomLogTest {
     }
 
     private static int run(long seed) throws IOException {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(seed + Long.getLong("quorate.seed", 0));
         LogModel model = new LogModel();
         model.open();
         for (int step = 0; step < STEPS; step++) {

@@ -18,7 +18,7 @@ class LinearizabilityCheckerTest {
 
     @Test
     void theSearchAgreesWithBruteForce() {
-        RandomHistories histories = new RandomHistories(42);
+        RandomHistories histories = new RandomHistories(Long.getLong("quorate.seed", 42));
         int good = 0;
         for (int each = 0; each < HISTORIES; each++) {
             List<Operation> operations = histories.next(MAX_CALLS);

@@ -31,7 +31,7 @@ class PlaybackTest {
 
     /** Returns a link with overlapping clicks of every kind, about half of them client calls. */
     private static String randomLink(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(seed + Long.getLong("quorate.seed", 0));
         List<String> clicks = new ArrayList<>();
         for (int at = 0; clicks.size() < 60; at += random.nextInt(random.nextInt(4) == 0 ? 3_000 : 40)) {
             List<Click.Kind> kinds = random.nextBoolean()

@@ -160,7 +160,7 @@ class FrameDecoderTest {
 
     @Test
     void randomBytesNeverDecodeAsAFrame() {
-        Random random = new Random(42);
+        Random random = new Random(Long.getLong("quorate.seed", 42));
         for (int round = 0; round < 2_000; round++) {
             byte[] garbage = new byte[random.nextInt(200)];
             random.nextBytes(garbage);
