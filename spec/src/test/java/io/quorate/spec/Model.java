@@ -2,8 +2,12 @@ package io.quorate.spec;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,6 +25,7 @@ record Model(Path file, String module, String description, Optional<String> viol
     private static final Pattern HEAD =
             Pattern.compile("\\\\\\* (\\w+): (.+)\\R\\\\\\* (?:Holds\\.|Violates (\\w+)\\.)\\R");
     private static final Pattern BROKEN = Pattern.compile("(?m)^    Broken = \\{(.*)}$");
+    private static final Pattern IMPORTS = Pattern.compile("\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
     private static final Pattern WORD = Pattern.compile("\"(\\w+)\"");
 
     /** Returns all models in the directory, sorted by name. */
@@ -52,6 +57,31 @@ record Model(Path file, String module, String description, Optional<String> viol
 
     String name() {
         return file.getFileName().toString().replace(".cfg", "");
+    }
+
+    /** Returns the name and a digest of the configuration, its module, and every module that this one imports. */
+    String fingerprint() {
+        try {
+            byte[] input = (text + withImports(module)).getBytes(StandardCharsets.UTF_8);
+            return name() + " "
+                    + HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(input), 0, 8);
+        } catch (IOException | NoSuchAlgorithmException failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
+
+    /** Returns the text of a module and of its imports. The standard modules have no file here. */
+    private String withImports(String moduleName) throws IOException {
+        Path source = file.resolveSibling("../" + moduleName + ".tla");
+        StringBuilder all = new StringBuilder(Files.exists(source) ? Files.readString(source) : "");
+        Matcher imports = IMPORTS.matcher(all.toString());
+        while (imports.find()) {
+            for (String imported : imports.group(1).split(",", -1)) {
+                all.append(withImports(imported.strip()));
+            }
+        }
+        return all.toString();
     }
 
     /** The rules that the model leaves out. */
