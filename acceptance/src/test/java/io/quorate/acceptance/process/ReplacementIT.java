@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.DynamicCluster;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replaces every machine of a running cluster. */
 class ReplacementIT {
     @Test
-    @Tag("long")
     void no_write_fails_or_is_lost_while_every_process_is_replaced() throws IOException {
         try (DynamicCluster machines = new DynamicCluster()) {
             machines.awaitHealthy("c1");

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -14,7 +13,6 @@ class RereplicationIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @Test
-    @Tag("long")
     void a_killed_controller_and_a_killed_worker_lose_nothing_and_the_worker_rejoins_with_nothing_stale(
             TestReporter reporter) {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("rereplication", "--controllers", "3")) {

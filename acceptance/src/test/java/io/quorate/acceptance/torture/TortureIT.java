@@ -11,41 +11,72 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** A short torture run. Faults that this machine does not support are skipped and reported. */
+/** Short torture runs. Faults that this machine does not support, or that a run does not reach, are logged. */
 class TortureIT {
+    private static final Logger LOG = LoggerFactory.getLogger(TortureIT.class);
     private static final String SEED = "20";
     private static final String FAULTS = "kill,kill-controller,pause,pause-controller,lose-disk,cut,fill-disk";
 
-    @AutoClose
-    final NetworkLock network = NetworkLock.toChangeInterfaces();
+    private static final Path CLUSTERS = Path.of("target", "clusters").toAbsolutePath();
+
+    /** A run always injects its first fault, however slow the machine is, so each of these has its own run. */
+    @ParameterizedTest
+    @ValueSource(strings = {"kill-all", "old-disk", "restart"})
+    void no_write_is_lost_when_nodes_recover_from_their_disks(String fault) throws IOException {
+        Path directory = CLUSTERS.resolve("torture-" + fault);
+
+        String printed = runWithoutViolations(directory, "--minutes=0.2", "--faults=" + fault);
+
+        assertThat(report(directory).path("faults").path(fault).asInt(0))
+                .as(printed)
+                .isPositive();
+    }
 
     @Test
-    void a_short_run_has_no_violations_and_a_tampered_history_is_detected(TestReporter reporter) throws IOException {
-        Path directory = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath())
-                .resolve("torture");
+    void a_short_run_has_no_violations_and_a_tampered_history_is_detected() throws IOException {
+        Path directory = CLUSTERS.resolve("torture");
+        String printed;
+        try (var _ = NetworkLock.toChangeInterfaces()) {
+            printed = runWithoutViolations(directory, "--minutes=0.6", "--backup=2", "--faults=" + FAULTS);
+        }
 
-        Ended ended = torture(
-                "--minutes=0.6",
-                "--seed=" + SEED,
-                "--backup=2",
-                "--faults=" + FAULTS,
-                "--data=" + directory,
-                "--port=" + PortBlock.free());
-
-        reporter.publishEntry("torture", ended.printed());
-        assertThat(ended.exitCode()).as(ended.printed()).isZero();
-        assertThat(ended.printed())
+        JsonNode report = report(directory);
+        for (String fault : FAULTS.split(",", -1)) {
+            if (!report.path("faults").has(fault) && !report.path("notMade").has(fault)) {
+                LOG.warn("skipped fault {}: not reached in time, or only injected together with another", fault);
+            }
+        }
+        assertThat(printed)
                 .contains("restores: 2,")
                 .containsPattern("transfer +[1-9]\\d* applied, [1-9]\\d* atomic reads.* 2 restores")
                 .containsPattern("lock +[1-9]\\d* acquired")
                 .containsPattern("script +[1-9]\\d* applied")
                 .containsPattern("[1-9]\\d* collections compared");
         assertThat(torture("--check=" + changed(directory)).exitCode()).isEqualTo(TortureMain.VIOLATION);
+    }
+
+    /** Logs and returns the output, which lists the injected and the unsupported faults. */
+    private static String runWithoutViolations(Path directory, String... options) throws IOException {
+        Files.createDirectories(CLUSTERS);
+        List<String> words = new ArrayList<>(List.of(options));
+        words.addAll(List.of("--seed=" + SEED, "--data=" + directory, "--port=" + PortBlock.free()));
+        Ended ended = torture(words.toArray(String[]::new));
+        assertThat(ended.exitCode()).as(ended.printed()).isZero();
+        LOG.warn("{}", ended.printed());
+        return ended.printed();
+    }
+
+    private static JsonNode report(Path directory) {
+        return new JsonMapper().readTree(directory.resolve("report.json"));
     }
 
     /** The recorded history with one read that saw what was never written. */
