@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupException;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.RestorePoints;
@@ -44,7 +45,8 @@ class IdleBackupIT {
             await("restore points are deferred, and the lag does not count them")
                     .atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(500))
-                    .ignoreExceptions()
+                    // Thrown until the first full backup is complete.
+                    .ignoreExceptionsInstanceOf(BackupException.class)
                     .until(() -> newest(archive).plus(DEFERRED).isBefore(Instant.now())
                             && lagSeconds(cluster) < DEFERRED.toSeconds() / 2.0);
             Instant deferred = newest(archive).plusSeconds(1);

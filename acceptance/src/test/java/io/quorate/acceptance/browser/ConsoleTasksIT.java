@@ -17,6 +17,7 @@ import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.redis.ExternalPrograms;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -204,7 +205,9 @@ class ConsoleTasksIT {
             PageBrowser.go(page, "Backups");
             assertThat(card(page, "Restore points")).containsText("restorable");
 
-            await().atMost(TIMEOUT).ignoreExceptions().until(() -> replaceWithFile(target));
+            await().atMost(TIMEOUT)
+                    .ignoreException(FileAlreadyExistsException.class)
+                    .until(() -> replaceWithFile(target));
             cluster.putEventually("w1", "not-backed-up", "v");
             assertThat(card(page, "Restore points")).containsText("gap");
             PageBrowser.go(page, "Overview");

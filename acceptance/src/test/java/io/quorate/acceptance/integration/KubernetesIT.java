@@ -188,6 +188,7 @@ class KubernetesIT {
                         network.inside(place, Programs.words("quorate " + String.join(" ", container.getArgs())))));
     }
 
+    /** Probes as the kubelet does: the initial delay is part of the manifest under test. */
     private void awaitReady(String pod, int seconds) {
         var container =
                 set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
@@ -198,7 +199,7 @@ class KubernetesIT {
                 .atMost(Programs.TIMEOUT)
                 .pollDelay(Duration.ofSeconds(seconds))
                 .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptions()
+                .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> Programs.get(probe));
     }
 

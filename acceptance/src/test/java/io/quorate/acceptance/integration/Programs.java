@@ -7,6 +7,7 @@ import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.api.Bytes;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
+import io.quorate.client.ListingEndedException;
 import io.quorate.client.QuorateClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,10 +81,13 @@ final class Programs implements AutoCloseable {
         return new JsonMapper().readTree(get(url));
     }
 
+    /** Repeats the check while an assertion fails or a server is unavailable. Other exceptions fail the test. */
     static void eventually(org.awaitility.core.ThrowingRunnable check) {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(250))
-                .ignoreExceptions()
+                .ignoreExceptionsMatching(failure -> failure instanceof IOException
+                        || failure.getCause() instanceof IOException
+                        || failure instanceof ListingEndedException)
                 .untilAsserted(check);
     }
 

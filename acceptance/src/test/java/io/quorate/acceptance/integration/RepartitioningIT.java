@@ -1,6 +1,7 @@
 package io.quorate.acceptance.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quorate.test.TestCluster;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
 /** The two documented ways to move the data to a cluster with more partitions. */
@@ -70,7 +72,10 @@ class RepartitioningIT {
     private static void write(TestCluster cluster, String name) {
         for (int database : DATABASES) {
             try (Jedis redis = redis(cluster, database)) {
-                Programs.eventually(() -> redis.hset(name + ":hash", "field", "value"));
+                await("the cluster accepts collections")
+                        .atMost(Programs.TIMEOUT)
+                        .ignoreExceptionsInstanceOf(JedisDataException.class)
+                        .untilAsserted(() -> redis.hset(name + ":hash", "field", "value"));
                 redis.set(name + ":string", "text", SetParams.setParams().ex(3_600));
                 redis.rpush(name + ":list", MEMBERS);
                 redis.sadd(name + ":set", MEMBERS);

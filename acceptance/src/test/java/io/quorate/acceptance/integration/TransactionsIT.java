@@ -123,7 +123,7 @@ class TransactionsIT {
                         .lines()
                         .filter(line -> line.startsWith(name))
                         .findAny()
-                        .orElseThrow())
+                        .orElseThrow(() -> new AssertionError(worker + " has no metric " + name)))
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
                 .sum();
     }

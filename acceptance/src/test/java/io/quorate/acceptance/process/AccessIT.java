@@ -292,7 +292,7 @@ class AccessIT {
         try (Jedis client = jedis("w2")) {
             await("the worker knows the user")
                     .atMost(TIMEOUT)
-                    .ignoreExceptions()
+                    .ignoreExceptionsInstanceOf(JedisDataException.class)
                     .until(() -> client.auth("leaver", token).equals("OK"));
             client.set("app/leaver", "1");
 
@@ -339,8 +339,8 @@ class AccessIT {
             Path audit = CLUSTER.directory().resolve(worker + "/data/.quorate/audit.log");
             await("the refusal is audited")
                     .atMost(TIMEOUT)
-                    .ignoreExceptions()
-                    .until(() -> Files.readString(audit).contains("\"write app/n\",\"outcome\":\"forbidden\""));
+                    .until(() -> Files.exists(audit)
+                            && Files.readString(audit).contains("\"write app/n\",\"outcome\":\"forbidden\""));
         }
     }
 
