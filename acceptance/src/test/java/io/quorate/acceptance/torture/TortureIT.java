@@ -34,7 +34,7 @@ class TortureIT {
     void no_write_is_lost_when_nodes_recover_from_their_disks(String fault) throws IOException {
         Path directory = CLUSTERS.resolve("torture-" + fault);
 
-        String printed = runWithoutViolations(directory, "--minutes=0.2", "--faults=" + fault);
+        String printed = runWithoutViolations(directory, "--minutes=0.1", "--clients=8", "--faults=" + fault);
 
         assertThat(report(directory).path("faults").path(fault).asInt(0))
                 .as(printed)
