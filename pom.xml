@@ -88,6 +88,7 @@
 
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <palantir.version>2.103.0</palantir.version>
   </properties>
 
@@ -147,11 +148,6 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
-        <version>${vertx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-web</artifactId>
         <version>${vertx.version}</version>
       </dependency>
       <dependency>
