@@ -34,7 +34,7 @@ class PackageStructureTest {
                             + "backup transaction message scan activity port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
-                            + "replica.catchup replica.lease replica.lock replica.lead replica worker"),
+                            + "replica.catchup replica.lease replica.lock replica.poll replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch monitor controller worker"),
             Map.entry("server.redis", "protocol peers pubsub execution command ."),
             Map.entry("server.peer", "frame ."),
