@@ -1,5 +1,7 @@
 package io.quorate.api;
 
+import java.nio.ByteBuffer;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.util.OptionalInt;
 
@@ -12,6 +14,7 @@ import java.util.OptionalInt;
 public final class Partitioning {
     private final int partitions;
     private final MessageDigest sha256;
+    private final ByteBuffer digest;
     /** A one-entry cache, because a request looks up its key several times in a row. */
     private Bytes lastKey = Bytes.EMPTY;
 
@@ -26,12 +29,18 @@ public final class Partitioning {
         }
         this.partitions = partitions;
         this.sha256 = Sha256.digest();
+        this.digest = ByteBuffer.allocate(sha256.getDigestLength());
         this.lastPartition = hash(lastKey);
     }
 
     /** Whether this is a valid number of partitions. */
     public static boolean isValid(int partitions) {
         return partitions >= 1 && partitions <= Limits.MAX_PARTITIONS && Integer.bitCount(partitions) == 1;
+    }
+
+    /** The number of partitions. */
+    public int partitions() {
+        return partitions;
     }
 
     /** Returns the key's partition, from 0. */
@@ -45,13 +54,22 @@ public final class Partitioning {
 
     private int hash(Bytes key) {
         hashInput(key).addTo(sha256);
-        long first = java.nio.ByteBuffer.wrap(sha256.digest()).getLong();
-        return (int) Long.remainderUnsigned(first, partitions);
+        try {
+            sha256.digest(digest.array(), 0, digest.capacity());
+        } catch (DigestException e) {
+            throw new IllegalStateException("the buffer has the length of a digest", e);
+        }
+        return (int) Long.remainderUnsigned(digest.getLong(0), partitions);
     }
 
     /** Returns the partition of all keys with this prefix, if the prefix contains a complete hash tag. */
     public OptionalInt ofAll(Bytes prefix) {
-        return hashInput(prefix).length() < prefix.length() ? OptionalInt.of(of(prefix)) : OptionalInt.empty();
+        return hasHashTag(prefix) ? OptionalInt.of(of(prefix)) : OptionalInt.empty();
+    }
+
+    /** Whether a key or prefix contains a complete hash tag. */
+    public static boolean hasHashTag(Bytes prefix) {
+        return hashInput(prefix).length() < prefix.length();
     }
 
     private static Bytes hashInput(Bytes key) {

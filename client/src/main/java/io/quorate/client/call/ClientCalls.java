@@ -219,7 +219,7 @@ public final class ClientCalls {
      * spreads the load.
      */
     public static Bytes routeOf(Bytes prefix) {
-        boolean singlePartition = new Partitioning(2).ofAll(prefix).isPresent();
+        boolean singlePartition = Partitioning.hasHashTag(prefix);
         return singlePartition ? prefix : Bytes.utf8(randomKey());
     }
 

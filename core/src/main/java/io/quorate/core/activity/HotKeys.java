@@ -1,7 +1,7 @@
 package io.quorate.core.activity;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
 import java.util.List;
@@ -56,11 +56,10 @@ public final class HotKeys {
         }
     }
 
-    /** @param partitions the number of partitions; 0 if it is not known yet */
-    public void count(ClientRequest request, int partitions) {
-        int commands = partitions == 0 ? 0 : RequestCommands.count(request);
+    public void count(ClientRequest request, ClusterMap map) {
+        int commands = map.partitions() == 0 ? 0 : RequestCommands.count(request);
         while (skipped < commands) {
-            sample(RequestCommands.keys(request, skipped), request.partition(new Partitioning(partitions)));
+            sample(RequestCommands.keys(request, skipped), request.partition(map.partitioning()));
             if (++samples % SAMPLES_PER_STRIDE == 0) {
                 stride *= 2;
             }

@@ -1,5 +1,6 @@
 package io.quorate.core.backup;
 
+import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.LogPosition;
 import java.util.List;
 
@@ -12,6 +13,11 @@ import java.util.List;
 public record RestorePoint(long startedMillis, long endedMillis, List<LogPosition> positions) {
     public RestorePoint {
         positions = List.copyOf(positions);
+    }
+
+    /** Returns how the cluster mapped keys to partitions. */
+    public Partitioning partitioning() {
+        return new Partitioning(positions.size());
     }
 
     /** The catalog page of a restore point, and its index on that page. */

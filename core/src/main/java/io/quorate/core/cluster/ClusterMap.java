@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import io.quorate.api.Partitioning;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,14 @@ public record ClusterMap(
         Map<K, V> both = new TreeMap<>(older);
         both.putAll(newer);
         return both;
+    }
+
+    /**
+     * Returns how the cluster, which must have been created, maps keys to partitions. That never changes, so a thread may keep
+     * the result.
+     */
+    public Partitioning partitioning() {
+        return new Partitioning(partitions);
     }
 
     /** Returns the partition's route, or empty if it has no configuration yet. */

@@ -85,7 +85,7 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** Gateway → leader, from feature level 4: a write with keys in several of that many partitions. */
+    /** Gateway → leader, from feature level 4: a write with keys in several partitions. Only release 0.3.0 uses their number. */
     record Transact(WriteRequest request, int partitions) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {

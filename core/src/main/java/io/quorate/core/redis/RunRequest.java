@@ -9,7 +9,7 @@ import java.util.Optional;
  * Consecutive commands of one Redis connection for one partition. The leader runs them in order, and may stop after any
  * of them; the gateway then sends the others again in a new request.
  *
- * @param partitions the number of partitions, by which the leader checks the keys that a script does not declare
+ * @param partitions the number of partitions, which only a leader of release 0.3.0 uses
  * @param maxValueBytes the gateway's MAX_VALUE_BYTES
  * @param writes whether a unit may change a key or publish a message
  * @param scripts the scripts that the units call

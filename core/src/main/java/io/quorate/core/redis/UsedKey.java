@@ -17,8 +17,7 @@ public final class UsedKey {
     Optional<Record> before = Optional.empty();
     boolean isChanged;
 
-    @Nullable
-    Value value;
+    @Nullable Value value;
 
     Lifetime lifetime = new Lifetime.Keep();
 
@@ -42,10 +41,10 @@ public final class UsedKey {
     }
 
     /** Returns the write that commits a changed key. */
-    public Command write(Condition condition) {
+    public Command write() {
         return value == null
-                ? new Command.Delete(storedKey, condition)
-                : new Command.Put(storedKey, value, condition, lifetime);
+                ? new Command.Delete(storedKey, Condition.ALWAYS)
+                : new Command.Put(storedKey, value, Condition.ALWAYS, lifetime);
     }
 
     long changedBytes() {

@@ -1,6 +1,7 @@
 package io.quorate.core.scan;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -47,7 +48,7 @@ public final class AtomicPage {
     }
 
     private final Host host;
-    private final int partitions;
+    private final Partitioning partitioning;
     private final Bytes prefix;
     private final Supplier<MergedScan> scans;
     private final Consumer<MergedScan> callback;
@@ -55,9 +56,13 @@ public final class AtomicPage {
 
     /** @param callback receives a finished scan */
     public AtomicPage(
-            Host host, int partitions, Bytes prefix, Supplier<MergedScan> scans, Consumer<MergedScan> callback) {
+            Host host,
+            Partitioning partitioning,
+            Bytes prefix,
+            Supplier<MergedScan> scans,
+            Consumer<MergedScan> callback) {
         this.host = host;
-        this.partitions = partitions;
+        this.partitioning = partitioning;
         this.prefix = prefix;
         this.scans = scans;
         this.callback = callback;
@@ -65,7 +70,7 @@ public final class AtomicPage {
 
     /** @param timeoutNanos for how long failed pauses are repeated */
     public void start(long timeoutNanos) {
-        boolean isAtRisk = PartitionScans.partitionsWith(prefix, partitions).length > 1;
+        boolean isAtRisk = PartitionScans.partitionsWith(prefix, partitioning).length > 1;
         deadlineNanos = host.nanos() + timeoutNanos;
         MergedScan scan = scans.get();
         scan(scan, isAtRisk, () -> {
@@ -99,7 +104,7 @@ public final class AtomicPage {
 
     private void pause() {
         Map<Integer, TransactionRequest> requests = new TreeMap<>();
-        IntStream.range(0, partitions)
+        IntStream.range(0, partitioning.partitions())
                 .forEach(partition -> requests.put(partition, new TransactionRequest.Pause(prefix)));
         new Round(requests, replies -> {
                     MergedScan scan = scans.get();

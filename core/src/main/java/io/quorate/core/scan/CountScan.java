@@ -1,6 +1,7 @@
 package io.quorate.core.scan;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
@@ -23,15 +24,15 @@ public final class CountScan implements PartitionScans {
     private long expiring;
     private Optional<ScanOutcome.NotServed> failure = Optional.empty();
 
-    public CountScan(int partitions, Bytes prefix) {
-        this(partitions, prefix, ScanDetail.COUNT);
+    public CountScan(Partitioning partitioning, Bytes prefix) {
+        this(partitioning, prefix, ScanDetail.COUNT);
     }
 
     /** @param detail {@link ScanDetail#KEYS} also counts the keys with a TTL, at the cost of transferring all keys */
-    public CountScan(int partitions, Bytes prefix, ScanDetail detail) {
+    public CountScan(Partitioning partitioning, Bytes prefix, ScanDetail detail) {
         this.prefix = prefix;
         this.detail = detail;
-        for (int partition : PartitionScans.partitionsWith(prefix, partitions)) {
+        for (int partition : PartitionScans.partitionsWith(prefix, partitioning)) {
             pending.addLast(new Step(partition, Bytes.EMPTY));
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.core.scan;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
@@ -98,21 +99,22 @@ public final class MergedScan implements PartitionScans {
      * @param from the inclusive lower bound of the keys
      * @param detail anything but {@link ScanDetail#COUNT}
      */
-    public MergedScan(int partitions, Bytes prefix, Bytes from, int limit, ScanDetail detail) {
-        this(partitions, prefix, from, limit, detail, Delimiters.NONE);
+    public MergedScan(Partitioning partitioning, Bytes prefix, Bytes from, int limit, ScanDetail detail) {
+        this(partitioning, prefix, from, limit, detail, Delimiters.NONE);
     }
 
     /** Creates a scan that emits only the first key of each group, without reading the others. */
-    public MergedScan(int partitions, Bytes prefix, Bytes from, int limit, ScanDetail detail, Delimiters delimiters) {
+    public MergedScan(
+            Partitioning partitioning, Bytes prefix, Bytes from, int limit, ScanDetail detail, Delimiters delimiters) {
         this.delimiters = delimiters;
-        int[] asked = PartitionScans.partitionsWith(prefix, partitions);
+        int[] asked = PartitionScans.partitionsWith(prefix, partitioning);
         this.prefix = prefix;
         this.start = from;
         this.limit = limit;
         this.detail = detail;
         this.requestLimit = Math.clamp(MIN_REQUEST_LIMIT + 3L * limit / (2L * asked.length), 1, limit);
         this.requestBytes = Math.clamp(MAX_BUFFERED_BYTES / asked.length, MIN_REQUEST_BYTES, ScanRequest.MAX_BYTES);
-        this.cursors = new Cursor[partitions];
+        this.cursors = new Cursor[partitioning.partitions()];
         for (int partition : asked) {
             cursors[partition] = new Cursor(partition, from);
             cursors[partition].isEnlarged = asked.length == 1;

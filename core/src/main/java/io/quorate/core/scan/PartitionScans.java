@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 /** Combines scans of single partitions into one result. Not thread-safe. */
 public interface PartitionScans {
     /** Returns the partitions that can have keys with the prefix: only one if it has a whole hash tag. */
-    static int[] partitionsWith(Bytes prefix, int partitions) {
-        OptionalInt only = new Partitioning(partitions).ofAll(prefix);
-        return (only.isPresent() ? only.stream() : IntStream.range(0, partitions)).toArray();
+    static int[] partitionsWith(Bytes prefix, Partitioning partitioning) {
+        OptionalInt only = partitioning.ofAll(prefix);
+        return (only.isPresent() ? only.stream() : IntStream.range(0, partitioning.partitions())).toArray();
     }
 
     /** Returns the requests to send now. Pass each reply to {@link #onReply}. */

@@ -39,18 +39,18 @@ public final class TransactionPlan {
     private boolean needsLocks;
     private boolean hasScript;
 
-    private TransactionPlan(int partitions, long requestBytes) {
-        this.partitioning = new Partitioning(partitions);
+    private TransactionPlan(Partitioning partitioning, long requestBytes) {
+        this.partitioning = partitioning;
         this.requestBytes = requestBytes;
     }
 
-    public static TransactionPlan of(WriteRequest request, int partitions) {
+    public static TransactionPlan of(WriteRequest request, Partitioning partitioning) {
         long bytes = 0;
         for (Command command : request.commands()) {
             bytes += command.key().length()
                     + (command instanceof Command.Put put ? put.value().bytes().length() : 0L);
         }
-        TransactionPlan plan = new TransactionPlan(partitions, bytes);
+        TransactionPlan plan = new TransactionPlan(partitioning, bytes);
         for (Command command : request.commands()) {
             plan.add(
                     switch (command) {
@@ -72,8 +72,8 @@ public final class TransactionPlan {
      *
      * @param mayNotify whether keyspace notifications may be enabled, which depend on the keys that are overwritten
      */
-    public static TransactionPlan of(Unit unit, int partitions, boolean mayNotify) {
-        TransactionPlan plan = new TransactionPlan(partitions, unit.bytes());
+    public static TransactionPlan of(Unit unit, Partitioning partitioning, boolean mayNotify) {
+        TransactionPlan plan = new TransactionPlan(partitioning, unit.bytes());
         unit.watched().keySet().forEach(key -> plan.add(new KeyUse(key, Access.READ, Need.VERSION)));
         for (Arguments command : unit.commands()) {
             LeaderCommands.find(command).ifPresent(spec -> {

@@ -19,8 +19,9 @@ public record WatchScope(UUID cluster, int partitions, int first, int count) {
     }
 
     /** Returns the scope of all partitions that can hold a key with the prefix. */
-    public static WatchScope of(UUID cluster, int partitions, Bytes prefix) {
-        OptionalInt only = new Partitioning(partitions).ofAll(prefix);
+    public static WatchScope of(UUID cluster, Partitioning partitioning, Bytes prefix) {
+        int partitions = partitioning.partitions();
+        OptionalInt only = partitioning.ofAll(prefix);
         return only.isPresent()
                 ? new WatchScope(cluster, partitions, only.getAsInt(), 1)
                 : new WatchScope(cluster, partitions, 0, partitions);

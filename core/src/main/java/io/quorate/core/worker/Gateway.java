@@ -2,7 +2,6 @@ package io.quorate.core.worker;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
@@ -35,7 +34,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Routes each client request to its partition's leader, on this worker or another, and responds by the deadline.
@@ -89,7 +87,6 @@ final class Gateway {
 
     private ClusterMap map = ClusterMap.EMPTY;
 
-    private @Nullable Partitioning partitioning;
     /** The earliest time at which a waiting request is retried. */
     private long nextRetryNanos = Long.MAX_VALUE;
 
@@ -130,11 +127,13 @@ final class Gateway {
 
     /** The partition of a key; empty until the map is known. */
     Optional<Integer> partitionOf(Bytes key) {
-        return Optional.ofNullable(partitioning).map(known -> known.of(key));
+        return context.partitioning().map(known -> known.of(key));
     }
 
     private Optional<Integer> partitionOf(GatewayRequest request) {
-        return partitioning == null ? Optional.empty() : Optional.of(request.partition(partitioning));
+        return context.partitioning().isEmpty()
+                ? Optional.empty()
+                : Optional.of(request.partition(context.partitioning().get()));
     }
 
     void map(ClusterMap newer) {
@@ -142,8 +141,8 @@ final class Gateway {
             return;
         }
         map = newer;
-        if (partitioning == null && newer.partitions() > 0) {
-            partitioning = new Partitioning(newer.partitions());
+        if (context.partitioning().isEmpty() && newer.partitions() > 0) {
+            context.partitioning(newer.partitioning());
         }
         for (GatewayRequest request : List.copyOf(requests.values())) {
             if (request.location instanceof Location.Forwarded forwarded) {
@@ -167,7 +166,9 @@ final class Gateway {
     }
 
     private Optional<PartitionRoute> route(GatewayRequest request) {
-        return partitioning == null ? Optional.empty() : map.route(request.partition(partitioning));
+        return context.partitioning().isEmpty()
+                ? Optional.empty()
+                : map.route(request.partition(context.partitioning().get()));
     }
 
     /** Waits briefly for a reachable deposed leader to report the write's outcome, which is otherwise unknown. */
@@ -321,7 +322,8 @@ final class Gateway {
             reject(request, Problem.NOT_READY, tooFewWorkersDetail());
             return;
         }
-        boolean spansPartitions = partitioning != null && !request.isSinglePartition(partitioning, map.partitions());
+        boolean spansPartitions = context.partitioning().isPresent()
+                && !request.isSinglePartition(context.partitioning().get());
         if (context.level() < FeatureLevel.V0_3 && (spansPartitions || request.request instanceof ClientRequest.Run)) {
             awaitLevel(request);
             return;

@@ -126,10 +126,10 @@ final class GatewayRequest {
     }
 
     /** Cached, because the check is expensive for many keys. */
-    boolean isSinglePartition(Partitioning partitioning, int partitions) {
+    boolean isSinglePartition(Partitioning partitioning) {
         if (!isChecked) {
             isChecked = true;
-            spannedOf = request.isSinglePartition(partitioning) ? 0 : partitions;
+            spannedOf = request.isSinglePartition(partitioning) ? 0 : partitioning.partitions();
         }
         return spannedOf == 0;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ReadRequest;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.RunRequest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class HotKeysTest {
     private static final int PARTITIONS = 64;
+    private static final ClusterMap MAP = new ClusterMap(1, Optional.empty(), PARTITIONS, 1, 1, Map.of(), Map.of());
     private static final Bytes HOT = Bytes.utf8("hot");
 
     private static ClientRequest read(Bytes key) {
@@ -33,7 +35,7 @@ final class HotKeysTest {
     void aKeyWithATenthOfAPeriodicLoadStandsOutAmongUniqueKeys(long seed) {
         HotKeys hotKeys = new HotKeys(new Random(seed)::nextInt, 0);
         for (int i = 0; i < 200_000; i++) {
-            hotKeys.count(read(i % 10 == 3 ? HOT : Bytes.utf8("cold" + i)), PARTITIONS);
+            hotKeys.count(read(i % 10 == 3 ? HOT : Bytes.utf8("cold" + i)), MAP);
         }
 
         HotKeys.Rates rates = hotKeys.rates(HotKeys.WINDOW_NANOS);
@@ -57,7 +59,7 @@ final class HotKeysTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        hotKeys.count(new ClientRequest.Run(pipeline), PARTITIONS);
+        hotKeys.count(new ClientRequest.Run(pipeline), MAP);
         hotKeys.tick(HotKeys.WINDOW_NANOS);
 
         assertThat(hotKeys.rates(HotKeys.WINDOW_NANOS))

@@ -96,7 +96,8 @@ final class MergedScanTest {
         List<Bytes> found = new ArrayList<>();
         Optional<Bytes> from = Optional.of(Bytes.EMPTY);
         while (from.isPresent()) {
-            MergedScan scan = new MergedScan(partitions.size(), Bytes.utf8(prefix), from.get(), limit, ScanDetail.KEYS);
+            MergedScan scan = new MergedScan(
+                    new Partitioning(partitions.size()), Bytes.utf8(prefix), from.get(), limit, ScanDetail.KEYS);
             run(scan, random);
             assertThat(scan.records().size()).isLessThanOrEqualTo(limit);
             scan.records().forEach(each -> found.add(each.key()));
@@ -104,7 +105,7 @@ final class MergedScanTest {
         }
         assertThat(found).isEqualTo(all(prefix));
 
-        CountScan count = new CountScan(partitions.size(), Bytes.utf8(prefix));
+        CountScan count = new CountScan(new Partitioning(partitions.size()), Bytes.utf8(prefix));
         run(count, random);
         assertThat(count.count()).isEqualTo(found.size());
     }
@@ -124,7 +125,8 @@ final class MergedScanTest {
         Bytes prefix = Bytes.utf8("p:");
         List<String> rows = new ArrayList<>();
         for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent(); ) {
-            MergedScan scan = new MergedScan(4, prefix, from.get(), (int) seed, ScanDetail.KEYS, delimiters);
+            MergedScan scan =
+                    new MergedScan(new Partitioning(4), prefix, from.get(), (int) seed, ScanDetail.KEYS, delimiters);
             run(scan, random);
             scan.records()
                     .forEach(each -> rows.add(delimiters
@@ -155,7 +157,7 @@ final class MergedScanTest {
         IntStream.range(0, keys / 2).forEach(i -> partitions.get(i % 2 % count).add(Bytes.utf8("k%05dx".formatted(i))));
         List<List<KeyedRecord>> pages = new ArrayList<>();
         for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent(); ) {
-            MergedScan scan = new MergedScan(count, Bytes.EMPTY, from.get(), 300, ScanDetail.VALUES);
+            MergedScan scan = new MergedScan(new Partitioning(count), Bytes.EMPTY, from.get(), 300, ScanDetail.VALUES);
             run(scan, random);
             pages.add(scan.records());
             from = scan.next();
@@ -183,20 +185,21 @@ final class MergedScanTest {
         Bytes prefix = Bytes.utf8("{user}:");
         int partition = new Partitioning(64).of(Bytes.utf8("{user}:1"));
 
-        assertThat(new MergedScan(64, prefix, Bytes.EMPTY, 10, ScanDetail.KEYS).nextRequests())
+        assertThat(new MergedScan(new Partitioning(64), prefix, Bytes.EMPTY, 10, ScanDetail.KEYS).nextRequests())
                 .map(ScanRequest::partition)
                 .containsExactly(partition);
-        assertThat(new CountScan(64, prefix).nextRequests())
+        assertThat(new CountScan(new Partitioning(64), prefix).nextRequests())
                 .map(ScanRequest::partition)
                 .containsExactly(partition);
-        assertThat(new CountScan(64, Bytes.utf8("{user")).nextRequests()).hasSize(MergedScan.MAX_IN_FLIGHT);
+        assertThat(new CountScan(new Partitioning(64), Bytes.utf8("{user")).nextRequests())
+                .hasSize(MergedScan.MAX_IN_FLIGHT);
     }
 
     @Test
     void aPageEndsAtItsByteLimit() {
         valueBytes = 1 << 20;
         spread(4, 20, new Random(1));
-        MergedScan scan = new MergedScan(4, Bytes.EMPTY, Bytes.EMPTY, 1_000, ScanDetail.VALUES);
+        MergedScan scan = new MergedScan(new Partitioning(4), Bytes.EMPTY, Bytes.EMPTY, 1_000, ScanDetail.VALUES);
 
         run(scan, new Random(1));
 
@@ -212,7 +215,7 @@ final class MergedScanTest {
         Optional<Bytes> from = Optional.of(Bytes.EMPTY);
         int pages = 0;
         while (from.isPresent()) {
-            MergedScan scan = new MergedScan(64, Bytes.EMPTY, from.get(), 100, ScanDetail.VALUES);
+            MergedScan scan = new MergedScan(new Partitioning(64), Bytes.EMPTY, from.get(), 100, ScanDetail.VALUES);
             run(scan, new Random(3));
             scan.records().forEach(each -> found.add(each.key()));
             from = scan.next();
@@ -225,7 +228,7 @@ final class MergedScanTest {
     @Test
     void keysEmittedBeforeAFailureFormAValidPage() {
         spread(2, 200, new Random(1));
-        MergedScan scan = new MergedScan(2, Bytes.EMPTY, Bytes.EMPTY, 100, ScanDetail.KEYS);
+        MergedScan scan = new MergedScan(new Partitioning(2), Bytes.EMPTY, Bytes.EMPTY, 100, ScanDetail.KEYS);
         ScanOutcome.NotServed lost = new ScanOutcome.NotServed(Problem.NO_LEADER, "nobody leads");
 
         List<ScanRequest> first = scan.nextRequests();
@@ -245,7 +248,7 @@ final class MergedScanTest {
     @Test
     void noRequestIsMadeAfterAFailure() {
         spread(64, 10, new Random(1));
-        CountScan scan = new CountScan(64, Bytes.EMPTY);
+        CountScan scan = new CountScan(new Partitioning(64), Bytes.EMPTY);
         scan.nextRequests();
         scan.onReply(3, new ScanOutcome.NotServed(Problem.NO_QUORUM, "no quorum"));
 

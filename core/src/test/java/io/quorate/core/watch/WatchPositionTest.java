@@ -3,6 +3,7 @@ package io.quorate.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Revision;
 import java.util.Optional;
 import java.util.Random;
@@ -88,10 +89,13 @@ class WatchPositionTest {
 
     @Test
     void aPrefixWithAHashTagCoversOnePartition() {
-        assertThat(WatchScope.of(CLUSTER, 64, Bytes.utf8("user:"))).isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
-        WatchScope tagged = WatchScope.of(CLUSTER, 64, Bytes.utf8("{user7}/"));
+        assertThat(WatchScope.of(CLUSTER, new Partitioning(64), Bytes.utf8("user:")))
+                .isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
+        WatchScope tagged = WatchScope.of(CLUSTER, new Partitioning(64), Bytes.utf8("{user7}/"));
         assertThat(tagged.count()).isEqualTo(1);
-        assertThat(WatchScope.of(CLUSTER, 64, Bytes.utf8("{user7"))).isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
-        assertThat(WatchScope.of(CLUSTER, 64, Bytes.utf8("{}x"))).isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
+        assertThat(WatchScope.of(CLUSTER, new Partitioning(64), Bytes.utf8("{user7")))
+                .isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
+        assertThat(WatchScope.of(CLUSTER, new Partitioning(64), Bytes.utf8("{}x")))
+                .isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
     }
 }

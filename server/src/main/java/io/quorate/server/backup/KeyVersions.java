@@ -45,8 +45,8 @@ public final class KeyVersions {
     }
 
     /** Returns the key's last {@code limit} values and their removals, oldest first. */
-    public static List<Version> of(Catalog catalog, int partitions, Bytes key, int limit) {
-        int partition = new Partitioning(partitions).of(key);
+    public static List<Version> of(Catalog catalog, Partitioning partitioning, Bytes key, int limit) {
+        int partition = partitioning.of(key);
         KeyVersions found = new KeyVersions(key, limit);
         catalog.archive.entries(catalog.increments(range -> range.partition() == partition), (number, entry) -> {
             if (number == partition) {

@@ -149,7 +149,7 @@ public final class Replay implements AutoCloseable {
         this.archive = catalog.archive;
         this.prefix = prefix;
         this.markerKey = Databases.prefix(Databases.of(prefix));
-        this.partitioning = new Partitioning(point.positions().size());
+        this.partitioning = point.partitioning();
         this.keys = new Changes(Space.KEYS, scratch);
         this.pages = new Changes(Space.PAGES, scratch);
         this.pageFile = new PageFile(scratch);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -265,12 +266,14 @@ class BackupFaultsTest {
                 .map(KeyedRecord::record)
                 .toList();
         cluster.run(3);
-        List<KeyVersions.Version> all = KeyVersions.of(verified(), BackedUpCluster.PARTITIONS, key, 1_000);
+        List<KeyVersions.Version> all =
+                KeyVersions.of(verified(), new Partitioning(BackedUpCluster.PARTITIONS), key, 1_000);
         assertThat(all.stream().flatMap(version -> version.record().stream())).containsAll(seen);
         assertThat(all)
                 .extracting(KeyVersions.Version::event)
                 .containsOnly(KeyVersions.Event.PUT, KeyVersions.Event.DELETED);
-        List<KeyVersions.Version> last = KeyVersions.of(verified(), BackedUpCluster.PARTITIONS, key, 2);
+        List<KeyVersions.Version> last =
+                KeyVersions.of(verified(), new Partitioning(BackedUpCluster.PARTITIONS), key, 2);
         assertThat(last).hasSizeBetween(2, 4).isEqualTo(all.subList(all.size() - last.size(), all.size()));
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -82,7 +83,7 @@ class ReplayClearTest {
     }
 
     private List<String> history(String key) {
-        return KeyVersions.of(catalog, 1, Bytes.utf8(key), 10).stream()
+        return KeyVersions.of(catalog, new Partitioning(1), Bytes.utf8(key), 10).stream()
                 .map(version -> version.event() + "@" + version.revision().index())
                 .toList();
     }

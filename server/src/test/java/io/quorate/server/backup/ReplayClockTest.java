@@ -3,6 +3,7 @@ package io.quorate.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -72,7 +73,7 @@ class ReplayClockTest {
 
         assertReplayedAt(catalog, 1, LOG_TIME - offsetMillis);
         assertReplayedAt(catalog, 2, LOG_TIME - 2 * offsetMillis);
-        assertThat(KeyVersions.of(catalog, 1, KEY, 10))
+        assertThat(KeyVersions.of(catalog, new Partitioning(1), KEY, 10))
                 .extracting(KeyVersions.Version::millis)
                 .containsExactly(LOG_TIME - offsetMillis);
     }

@@ -250,7 +250,11 @@ class ReplayCollectionsTest {
             partition.push("a", 1, Record.NEVER);
             partition.delete("a");
         }
-        assertThat(KeyVersions.of(backUp(1), PARTITIONS, partitions.getLast().key("a"), 10))
+        assertThat(KeyVersions.of(
+                        backUp(1),
+                        new Partitioning(PARTITIONS),
+                        partitions.getLast().key("a"),
+                        10))
                 .map(version -> version.record()
                         .map(record -> record.value().bytes().asUtf8().orElseThrow())
                         .orElse("deleted"))

@@ -2,7 +2,6 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.api.Condition;
 import io.quorate.api.Consistency;
 import io.quorate.api.ItemResult;
 import io.quorate.api.KeyedRecord;
@@ -274,7 +273,7 @@ final class FakeKeyspace implements WorkerService {
                 for (UsedKey used : keyspace.usedKeys()) {
                     if (used.isChanged()) {
                         index++;
-                        apply(used.write(Condition.ALWAYS));
+                        apply(used.write());
                     }
                 }
                 if (published.addAll(keyspace.publications())) {

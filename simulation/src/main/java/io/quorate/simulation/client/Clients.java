@@ -64,7 +64,7 @@ public final class Clients {
     public Clients(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, int partitions) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.partitioning = new Partitioning(partitions);
+        this.partitioning = cluster.topology().partitioning();
         this.workload = new Workload(cluster.time.random());
         this.responses = new ResponseChecks(cluster, invariants, durability);
         this.retries = new Retries(cluster, invariants);

@@ -72,7 +72,7 @@ final class CollectionCalls {
         this.durability = durability;
         this.requestIds = requestIds;
         this.workload = new CollectionWorkload(cluster.time.random());
-        Partitioning partitioning = new Partitioning(cluster.topology().partitions());
+        Partitioning partitioning = cluster.topology().partitioning();
         for (int database = 0; database < DATABASES && cluster.hasCollections(); database++) {
             int partition = RedisWorkload.partitionOf(partitioning, database);
             logs.add(new CollectionLog(database, partition, invariants.committed(partition)));

@@ -100,7 +100,8 @@ final class RedisConnections {
         for (int partition = 0; partition < partitions; partition++) {
             effects.add(new RedisEffects(partition, invariants.committed(partition)));
         }
-        this.workload = new RedisWorkload(cluster.time, invariants, partitions);
+        this.workload =
+                new RedisWorkload(cluster.time, invariants, cluster.topology().partitioning());
         this.subscriber = new RedisSubscriber(cluster, effects, requestIds);
     }
 

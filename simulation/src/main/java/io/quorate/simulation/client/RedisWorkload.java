@@ -36,11 +36,11 @@ final class RedisWorkload {
     private final Partitioning partitioning;
     private long tokens;
 
-    RedisWorkload(Timeline time, ReplicaChecks invariants, int partitions) {
+    RedisWorkload(Timeline time, ReplicaChecks invariants, Partitioning partitioning) {
         this.time = time;
         this.invariants = invariants;
-        this.partitions = partitions;
-        this.partitioning = new Partitioning(partitions);
+        this.partitions = partitioning.partitions();
+        this.partitioning = partitioning;
     }
 
     Pipeline next() {

@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Outcome;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
@@ -80,6 +81,10 @@ public final class SimulatedCluster {
 
     /** The size and settings of a cluster at the start of a run. */
     public record Topology(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
+        public Partitioning partitioning() {
+            return new Partitioning(partitions);
+        }
+
         private static final int MIN_WORKERS = 4;
 
         /** Derives a topology from a seed. */

@@ -1,7 +1,6 @@
 package io.quorate.simulation.recording;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
@@ -74,7 +73,7 @@ public final class PartitionRecorder implements Consumer<Event> {
     }
 
     boolean concerns(ClientRequest request) {
-        return request.partition(new Partitioning(cluster.topology().partitions())) == partition;
+        return request.partition(cluster.topology().partitioning()) == partition;
     }
 
     /** Captures the current state, storing only the views that changed. */

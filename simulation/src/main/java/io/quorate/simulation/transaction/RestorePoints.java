@@ -55,7 +55,7 @@ public final class RestorePoints {
         this.cluster = cluster;
         this.invariants = invariants;
         this.history = history;
-        this.partitioning = new Partitioning(cluster.topology().partitions());
+        this.partitioning = cluster.topology().partitioning();
     }
 
     void acknowledged(TransactionCall call) {

@@ -57,7 +57,7 @@ final class SerialHistory {
     SerialHistory(SimulatedCluster cluster, ReplicaChecks invariants) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.partitioning = new Partitioning(cluster.topology().partitions());
+        this.partitioning = cluster.topology().partitioning();
     }
 
     void sent(TransactionCall call) {

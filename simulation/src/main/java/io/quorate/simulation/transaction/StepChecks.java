@@ -51,7 +51,7 @@ public final class StepChecks {
     StepChecks(SimulatedCluster cluster, ReplicaChecks invariants) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.partitioning = new Partitioning(cluster.topology().partitions());
+        this.partitioning = cluster.topology().partitioning();
     }
 
     void received(Message message) {

@@ -93,7 +93,7 @@ public final class TransactionCalls {
         this.requestIds = requestIds;
         this.workers = workers;
         this.partitions = cluster.topology().partitions();
-        this.partitioning = new Partitioning(partitions);
+        this.partitioning = cluster.topology().partitioning();
         this.history = new SerialHistory(cluster, invariants);
         this.restorePoints = new RestorePoints(cluster, invariants, history);
         this.steps = new StepChecks(cluster, invariants);
@@ -378,10 +378,10 @@ public final class TransactionCalls {
             }
         };
         Supplier<MergedScan> scans =
-                () -> new MergedScan(partitions, TransactionCall.PREFIX, Bytes.EMPTY, 100, ScanDetail.VALUES);
+                () -> new MergedScan(partitioning, TransactionCall.PREFIX, Bytes.EMPTY, 100, ScanDetail.VALUES);
         new AtomicPage(
                         host,
-                        partitions,
+                        partitioning,
                         TransactionCall.PREFIX,
                         scans,
                         scan -> scan.failure()

@@ -66,7 +66,7 @@ public final class HistoryCommand extends AdminCommand {
         RestorePoints points = new RestorePoints(catalog);
         RestorePoints.Restorable newest = points.at(Optional.empty(), OptionalInt.empty());
         List<KeyVersions.Version> versions = catalog.retryingWithoutLostFiles(
-                () -> KeyVersions.of(catalog, newest.point().positions().size(), Bytes.utf8(key), limit));
+                () -> KeyVersions.of(catalog, newest.point().partitioning(), Bytes.utf8(key), limit));
         versions.forEach(version -> print(version, out));
         if (points.spans().size() > 1 || !catalog.lost().isEmpty()) {
             out.note("The backup has gaps, so versions may be missing.");

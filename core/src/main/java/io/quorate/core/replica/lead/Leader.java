@@ -1,6 +1,7 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchRequest;
@@ -32,6 +33,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.TransactionTable;
 import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.transaction.KeyUse;
 import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.transaction.TransactionRecord;
@@ -174,12 +176,20 @@ public final class Leader {
             barrierQueue.add(origin, request, deadlineNanos);
             return;
         }
+        if (context.partitioning().isEmpty()) {
+            replica.responder().notLeader(origin, replica.term());
+            return;
+        }
+        if (!ownsKeysOf(request)) {
+            replica.responder().respond(origin, request.rejected(Problem.MISDIRECTED, shared.misdirected()));
+            return;
+        }
         if (!(request instanceof ClientRequest.Step step && step.request() instanceof TransactionRequest.Commit)) {
             participant.applyCommits();
         }
         switch (request) {
             case ClientRequest.Write(WriteRequest write) -> writes.write(origin, write, deadlineNanos, null);
-            case ClientRequest.Transact(WriteRequest write, int partitions) ->
+            case ClientRequest.Transact(WriteRequest write, int _) ->
                 writes.write(
                         origin,
                         write,
@@ -187,7 +197,7 @@ public final class Leader {
                         new Transaction(
                                 shared,
                                 coordinator,
-                                TransactionPlan.of(write, partitions),
+                                TransactionPlan.of(write, shared.partitioning()),
                                 deadlineNanos,
                                 AtomicLimit.MAX_BYTES));
             case ClientRequest.Step step -> handleStep(origin, step, deadlineNanos);
@@ -198,6 +208,18 @@ public final class Leader {
             case ClientRequest.Watch(WatchRequest watch) -> watches.watch(origin, watch, deadlineNanos);
             case ClientRequest.Feed(FeedRequest feed) -> feeds.handle(origin, feed, deadlineNanos);
         }
+    }
+
+    /** The keys of Redis commands are known, and checked, only when they run. */
+    private boolean ownsKeysOf(ClientRequest request) {
+        List<KeyUse> uses = switch (request) {
+            case ClientRequest.Step(var _, var _, TransactionRequest.Prepare prepare) -> prepare.keys();
+            case ClientRequest.Step(var _, var _, TransactionRequest.Read read) -> read.keys();
+            default -> List.of();
+        };
+        return request.partition(shared.partitioning()) == replica.partition
+                && request.isSinglePartition(shared.partitioning())
+                && (uses.isEmpty() || uses.stream().map(KeyUse::key).allMatch(shared::owns));
     }
 
     private void handleStep(Origin origin, ClientRequest.Step step, long deadlineNanos) {

@@ -1,5 +1,7 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Locks;
@@ -15,4 +17,20 @@ record LeaderContext(
         Lease lease,
         Locks locks,
         PendingLoads loads,
-        CommitQueue commits) {}
+        CommitQueue commits) {
+    /** The leader accepts no request before this is known. */
+    Partitioning partitioning() {
+        return worker.partitioning().orElseThrow();
+    }
+
+    /** Whether a stored key is in this partition. A key that is written elsewhere could never be read. */
+    boolean owns(Bytes key) {
+        return partitioning().of(key) == replica.partition;
+    }
+
+    /** The message for a key that it does not {@linkplain #owns own}. */
+    String misdirected() {
+        return "a key was sent to partition " + replica.partition
+                + ", which it does not belong to; nothing was changed";
+    }
+}

@@ -2,12 +2,10 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Record;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.KeyspaceEvents;
-import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.wire.RunCodecV1;
 import java.util.List;
 import java.util.Objects;
@@ -22,14 +20,12 @@ final class NotificationSetting {
 
     private final LeaderContext leader;
 
-    private final WorkerContext context;
     private final Batch batch;
     private @Nullable KeyspaceEvents current;
 
     NotificationSetting(LeaderContext leader) {
         this.leader = leader;
 
-        this.context = leader.worker();
         this.batch = leader.batch();
     }
 
@@ -53,9 +49,7 @@ final class NotificationSetting {
 
     /** Returns the setting; or loads it, returns empty and calls back, also if the load fails. */
     Optional<KeyspaceEvents> readOrLoad(Runnable callback) {
-        if (context.level() < FeatureLevel.V0_3) {
-            return Optional.of(KeyspaceEvents.NONE);
-        }
+
         RunView view = new RunView(leader);
         KeyspaceEvents events = read(view);
         if (!view.hasMisses()) {

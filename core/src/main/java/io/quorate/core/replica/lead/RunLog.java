@@ -2,7 +2,6 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
@@ -174,7 +173,7 @@ final class RunLog {
     }
 
     private void write(UsedKey used, RunView view) {
-        Command write = used.write(Condition.ALWAYS);
+        Command write = used.write();
         boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
         Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
         Change change =

@@ -2,7 +2,6 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
@@ -15,6 +14,7 @@ import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
@@ -69,15 +69,13 @@ final class Runs {
         int rounds;
 
         /** The result, once the request has been evaluated. */
-        @Nullable
-        RunLog result;
+        @Nullable RunLog result;
 
         /** Set if the request is an attempt of a blocking command. */
         Waiters.@Nullable Waiter waiter;
 
         /** The blocking command for later attempts. */
-        @Nullable
-        Arguments resolved;
+        @Nullable Arguments resolved;
 
         /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
         int exceededRounds;
@@ -160,9 +158,9 @@ final class Runs {
     private final NotificationSetting notifications;
     private final Coordinator coordinator;
     private final Waiters waiters;
+    private final Predicate<Bytes> isOwn;
     private final List<Runnable> held = new ArrayList<>();
     private @Nullable PendingRun exclusive;
-    private @Nullable Partitioning partitioning;
 
     Runs(LeaderContext leader, WriteLimits limits, NotificationSetting notifications, Coordinator coordinator) {
         this.coordinator = coordinator;
@@ -173,6 +171,7 @@ final class Runs {
         this.batch = leader.batch();
 
         this.limits = limits;
+        this.isOwn = leader::owns;
         this.notifications = notifications;
         this.waiters = new Waiters(leader, this::hasReply);
         batch.onChange(waiters::changed);
@@ -229,10 +228,9 @@ final class Runs {
             leader.lease().renew();
         }
         TransactionPlan plan = request.spansPartitions()
-                ? TransactionPlan.of(request.units().getFirst(), request.partitions(), notifications.mayBeEnabled())
+                ? TransactionPlan.of(request.units().getFirst(), leader.partitioning(), notifications.mayBeEnabled())
                 : null;
-        Interpreter.Scope scope =
-                scope(origin, programs, plan == null ? key -> isInPartition(request, key) : plan::hasPartitionOf);
+        Interpreter.Scope scope = scope(origin, programs, plan == null ? isOwn : plan::hasPartitionOf);
         Transaction transaction =
                 plan == null ? null : new Transaction(leader, coordinator, plan, deadlineNanos, Budget.MAX_READ_BYTES);
         return Optional.of(new PendingRun(origin, request, deadlineNanos, scope, transaction, scheduler));
@@ -252,19 +250,11 @@ final class Runs {
 
     private boolean hasReply(Origin origin, RunRequest request, RunView view) {
         Keyspace discarded = keyspace(request, KeyspaceEvents.NONE, view);
-        Interpreter interpreter =
-                new Interpreter(discarded, scope(origin, Map.of(), key -> isInPartition(request, key)));
+        Interpreter interpreter = new Interpreter(discarded, scope(origin, Map.of(), isOwn));
         Reply reply = interpreter.run(request.units().getFirst());
         context.longRuns.charge(interpreter.work());
         return !BlockingCommand.isNullReply(reply)
                 || discarded.collectionPages().hasMissed();
-    }
-
-    private boolean isInPartition(RunRequest request, Bytes key) {
-        if (partitioning == null) {
-            partitioning = new Partitioning(request.partitions());
-        }
-        return partitioning.of(key) == replica.partition;
     }
 
     private static boolean mayBeLong(RunRequest request) {
@@ -343,6 +333,10 @@ final class Runs {
         }
         run.scheduler.charge(interpreter.work());
 
+        if (run.transaction == null && !ownsKeysOf(keyspace)) {
+            log.add(Errors.of(Problem.MISDIRECTED, leader.misdirected()));
+            return Optional.empty();
+        }
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
         Optional<Next> wait = run.view.hasMisses() ? Optional.empty() : lockWait(run, keyspace);
         if (wait.isPresent()) {
@@ -365,6 +359,19 @@ final class Runs {
             log.add(reply);
         }
         return Optional.empty();
+    }
+
+    private boolean ownsKeysOf(Keyspace keyspace) {
+        for (UsedKey used : keyspace.usedKeys()) {
+            if (!leader.owns(used.storedKey())) {
+                return false;
+            }
+            if (keyspace.context().database() > 0) {
+                // Its other keys have the same hash tag.
+                break;
+            }
+        }
+        return true;
     }
 
     /** A unit waits if it has used keys that it has not locked, or that a transaction has. Its result is then discarded. */

@@ -1,5 +1,6 @@
 package io.quorate.core.replica.state;
 
+import io.quorate.api.Partitioning;
 import io.quorate.api.Revision;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.backup.RoundId;
@@ -21,6 +22,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,7 @@ public final class WorkerContext {
     /** The position up to which the backup covers each partition; null while no backup runs. */
     public @Nullable Map<Integer, LogPosition> backedUp;
 
+    private Optional<Partitioning> partitioning = Optional.empty();
     private RoundId round = RoundId.NONE;
     private List<Effect> effects = new ArrayList<>();
     private BitSet touched = new BitSet();
@@ -177,6 +180,15 @@ public final class WorkerContext {
             // A leader may have a clock offset that it was not allowed to log.
             wakeBy(nanos());
         }
+    }
+
+    /** How the cluster maps keys to partitions; empty until this worker has a partition map. */
+    public Optional<Partitioning> partitioning() {
+        return partitioning;
+    }
+
+    public void partitioning(Partitioning ofCluster) {
+        partitioning = Optional.of(ofCluster);
     }
 
     /** The latest backup round that this worker has heard of. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -37,7 +38,7 @@ class PausesTest {
                                 .<Command>map(key -> new Command.Delete(Bytes.utf8(key)))
                                 .toList(),
                         Optional.empty()),
-                16);
+                new Partitioning(16));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.quorate.server.http.exchange;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
@@ -62,7 +61,7 @@ public final class MapHandler {
                     Problem.NOT_READY,
                     "The cluster has no partitions yet. They are created when its workers register.");
         }
-        int partition = new Partitioning(map.partitions()).of(key);
+        int partition = map.partitioning().of(key);
         return map.route(partition)
                 .orElseThrow(() -> ProblemException.of(
                         Problem.NOT_READY,

@@ -32,7 +32,7 @@ final class CollectionExecutor {
         if (service.map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
-        return new Partitioning(service.map().partitions());
+        return service.map().partitioning();
     }
 
     /** @param respond receives the replies, unless the first one is an error */

@@ -78,17 +78,19 @@ public final class KvPrefixHandler {
         Bytes prefix = RequestKeys.prefix(query);
         Supplier<MergedScan> scans = scans(query, withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
         int partitions = service.map().partitions();
-        boolean isTagged = partitions > 0
-                && taggedListings < MAX_TAGGED_LISTINGS
-                && new Partitioning(partitions).ofAll(prefix).isPresent();
+        boolean isTagged = partitions > 0 && taggedListings < MAX_TAGGED_LISTINGS && Partitioning.hasHashTag(prefix);
         if (!isTagged) {
             admitScan();
         }
         IntConsumer count = isTagged ? change -> taggedListings += change : change -> inFlight += change;
         count.accept(1);
         long timeoutMillis = settings.requestTimeoutMillis();
-        var page =
-                new AtomicPage(ScanDriver.host(service, timeoutMillis, exchange), partitions, prefix, scans, scan -> {
+        var page = new AtomicPage(
+                ScanDriver.host(service, timeoutMillis, exchange),
+                service.map().partitioning(),
+                prefix,
+                scans,
+                scan -> {
                     count.accept(-1);
                     respond(exchange, query, withValues, scan);
                 });
@@ -114,7 +116,7 @@ public final class KvPrefixHandler {
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(query);
         Delimiters delimiters = delimiters(query);
-        return () -> new MergedScan(service.map().partitions(), prefix, from, limit, detail, delimiters);
+        return () -> new MergedScan(service.map().partitioning(), prefix, from, limit, detail, delimiters);
     }
 
     private static Delimiters delimiters(Query query) {
@@ -199,8 +201,8 @@ public final class KvPrefixHandler {
                 .advance();
     }
 
-    /** Returns the number of partitions. Rejects the request if it is unknown or too many scans are in flight. */
-    private int admitScan() {
+    /** Returns the partitioning. Rejects the request if it is unknown or too many scans are in flight. */
+    private Partitioning admitScan() {
         int partitions = service.map().partitions();
         if (partitions == 0) {
             throw ProblemException.withoutMap();
@@ -210,7 +212,7 @@ public final class KvPrefixHandler {
                     Problem.OVERLOADED,
                     "This worker is already running " + MAX_SCANS + " cluster-wide scans. Retry later.");
         }
-        return partitions;
+        return service.map().partitioning();
     }
 
     private static void throwIfFailed(Optional<ScanOutcome.NotServed> failure) {

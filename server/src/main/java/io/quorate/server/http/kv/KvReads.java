@@ -3,7 +3,6 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.Condition;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadOutcome.Served;
@@ -80,7 +79,7 @@ final class KvReads {
         int partitions = service.map().partitions();
         return requested && partitions > 0
                 ? Optional.of(new ReadTrace(
-                        service.status().worker(), new Partitioning(partitions).of(key), System.nanoTime()))
+                        service.status().worker(), service.map().partitioning().of(key), System.nanoTime()))
                 : Optional.empty();
     }
 

@@ -3,7 +3,6 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Session;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
@@ -38,7 +37,7 @@ public final class SessionHandler {
         if (partitions == 0) {
             throw ProblemException.withoutMap();
         }
-        int partition = new Partitioning(partitions).of(key);
+        int partition = service.map().partitioning().of(key);
         service.as(exchange.caller())
                 .write(
                         WriteRequest.of(new Command.OpenSession(key)),

@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quorate.api.Bytes;
-import io.quorate.api.Partitioning;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.port.WorkerService;
@@ -56,14 +55,14 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
     public static Activity of(WorkerService worker, Permissions reader) {
         WorkerService.Activity activity = worker.activity();
         String gateway = worker.status().worker();
-        int partitions = worker.map().partitions();
+
         return new Activity(
                 activity.rates().keys().entrySet().stream()
                         .filter(each -> reader.canRead(each.getKey()))
                         .map(each -> new HotKey(
                                 each.getKey().asUtf8(),
                                 base64(each.getKey()),
-                                new Partitioning(partitions).of(each.getKey()),
+                                worker.map().partitioning().of(each.getKey()),
                                 each.getValue()))
                         .toList(),
                 activity.rates().partitions().entrySet().stream()

@@ -88,7 +88,7 @@ public final class WatchHandler {
         if (partitions == 0 || cluster.isEmpty()) {
             throw ProblemException.withoutMap();
         }
-        WatchScope scope = WatchScope.of(cluster.get(), partitions, prefix);
+        WatchScope scope = WatchScope.of(cluster.get(), service.map().partitioning(), prefix);
         if (scope.count() > MAX_PARTITIONS) {
             throw ProblemException.badRequest(
                     "This cluster has " + scope.count() + " partitions, but a watch can cover at most " + MAX_PARTITIONS

@@ -3,6 +3,7 @@ package io.quorate.server.redis.command;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
+import io.quorate.api.Partitioning;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -54,8 +55,8 @@ final class DatabaseScans implements AtomicPage.Host {
         return new DatabaseScans(client.cluster(), client.database(), client.permissions());
     }
 
-    int partitions() {
-        return database > 0 ? 1 : cluster.map().partitions();
+    Partitioning partitioning() {
+        return database > 0 ? new Partitioning(1) : cluster.map().partitioning();
     }
 
     /** Returns the partition of all keys with this prefix, if there is only one. */
@@ -95,8 +96,8 @@ final class DatabaseScans implements AtomicPage.Host {
     /** Reads a page of the largest size that shows no transaction in part. */
     void page(Bytes prefix, Bytes from, Consumer<MergedScan> callback) {
         Supplier<MergedScan> scans =
-                () -> new MergedScan(partitions(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
-        new AtomicPage(this, partitions(), prefix, scans, callback)
+                () -> new MergedScan(partitioning(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
+        new AtomicPage(this, partitioning(), prefix, scans, callback)
                 .start(TimeUnit.MILLISECONDS.toNanos(cluster.settings().commandTimeoutMillis()));
     }
 

@@ -59,7 +59,7 @@ public final class KeyCount {
         }
         int database = databases.getFirst();
         DatabaseScans scans = new DatabaseScans(cluster, database, Permissions.ALL);
-        CountScan scan = new CountScan(scans.partitions(), Bytes.EMPTY, ScanDetail.KEYS);
+        CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
         scans.scan(scan, () -> {
             if (scan.failure().isPresent()) {
                 callback.accept(Optional.empty());

@@ -68,7 +68,7 @@ final class ListingCommands {
     private static Prepared count(ClientState client) {
         DatabaseScans scans = DatabaseScans.of(client);
         return client.registry().listings.inTurn(client, (cluster, ackTracker, callback) -> {
-            CountScan scan = new CountScan(scans.partitions(), Bytes.EMPTY);
+            CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY);
             scans.scan(
                     scan,
                     () -> callback.accept(
@@ -144,7 +144,7 @@ final class ListingCommands {
 
         private RandomKey(DatabaseScans scans, Consumer<Reply> callback) {
             this.scans = scans;
-            this.partitions = scans.partitions();
+            this.partitions = scans.partitioning().partitions();
             this.callback = callback;
         }
 

@@ -173,7 +173,7 @@ final class ScanCommand {
         if (inPartition.isPresent()) {
             return inPartition.map(from -> new ScanPositions.Position(partition, from));
         }
-        boolean last = partition + 1 >= scans.partitions()
+        boolean last = partition + 1 >= scans.partitioning().partitions()
                 || scans.partitionOf(options.glob().prefix()).isPresent();
         return last ? Optional.empty() : Optional.of(new ScanPositions.Position(partition + 1, Bytes.EMPTY));
     }

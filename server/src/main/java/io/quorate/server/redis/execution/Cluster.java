@@ -89,7 +89,7 @@ public final class Cluster {
     /** Returns empty until the partition map has been received. */
     public Optional<Partitioning> partitioning() {
         if (partitioning == null && service.map().partitions() > 0) {
-            partitioning = new Partitioning(service.map().partitions());
+            partitioning = service.map().partitioning();
         }
         return Optional.ofNullable(partitioning);
     }

@@ -61,7 +61,7 @@ final class WorkerActivity {
     }
 
     void count(ClientRequest request) {
-        hotKeys.count(request, loop.core().map().partitions());
+        hotKeys.count(request, loop.core().map());
     }
 
     void tick() {
