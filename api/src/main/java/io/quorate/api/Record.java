@@ -20,6 +20,26 @@ public record Record(Value value, Revision revision, long modifiedMillis, long e
 
     private static final int MAX_CHARACTER_BYTES = 3;
 
+    /** Returns a version that was written in this cluster. */
+    public static Record of(Value value, Revision revision, long modifiedMillis, long expiresMillis) {
+        return new Record(value, revision, modifiedMillis, expiresMillis, "");
+    }
+
+    /** Returns a copy with another value. */
+    public Record withValue(Value other) {
+        return new Record(other, revision, modifiedMillis, expiresMillis, origin);
+    }
+
+    /** Returns a copy with other times, in Unix milliseconds. */
+    public Record withTimes(long modified, long expires) {
+        return new Record(value, revision, modified, expires, origin);
+    }
+
+    /** Returns a copy with another origin. */
+    public Record withOrigin(String other) {
+        return new Record(value, revision, modifiedMillis, expiresMillis, other);
+    }
+
     /** An upper bound on the size of the value, content type and origin in a response, in bytes. */
     public long bytes() {
         return (long) value.bytes().length()

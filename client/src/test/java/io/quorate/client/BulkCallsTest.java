@@ -119,8 +119,8 @@ class BulkCallsTest {
                 .then(items(List.of(problem(Problem.KEY_NOT_FOUND), problem(Problem.VALUE_TOO_LARGE))));
 
         assertThat(client.getRecords(keys(0, 2)))
-                .isEqualTo(new RecordsResult.Records(List.of(
-                        Optional.of(new Record(VALUE, REVISION, 3, Long.MAX_VALUE - 1, "")), Optional.empty())));
+                .isEqualTo(new RecordsResult.Records(
+                        List.of(Optional.of(Record.of(VALUE, REVISION, 3, Long.MAX_VALUE - 1)), Optional.empty())));
         assertThat(client.getRecords(keys(0, 2)))
                 .isEqualTo(new RecordsResult.NotServed(WorkerReplies.refusal(Problem.VALUE_TOO_LARGE)));
     }

@@ -246,7 +246,7 @@ class BadStateTest {
     }
 
     private static Record expiring(long index) {
-        return new Record(Value.json("x"), new Revision(1, index), 1_000, 2_000, "");
+        return Record.of(Value.json("x"), new Revision(1, index), 1_000, 2_000);
     }
 
     @Test
@@ -270,8 +270,8 @@ class BadStateTest {
     }
 
     private static Record session(long index, SessionState state) {
-        return new Record(
-                Value.raw(SessionStateCodecV1.encode(state), ""), new Revision(1, index), 1_000, 1_000 + index, "");
+        return Record.of(
+                Value.raw(SessionStateCodecV1.encode(state), ""), new Revision(1, index), 1_000, 1_000 + index);
     }
 
     @Test

@@ -58,7 +58,7 @@ public sealed interface CollectionRead {
             cursor = page.cursor();
             if (cursor.isEmpty()) {
                 long expiresMillis = page.expiresMillis().orElse(Record.NEVER);
-                return new Complete(new Record(page.summary().toValue(), revision, 0, expiresMillis, ""), elements);
+                return new Complete(Record.of(page.summary().toValue(), revision, 0, expiresMillis), elements);
             }
         }
     }

@@ -91,7 +91,7 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
             return record;
         }
         Value raw = Value.raw(value.bytes(), Value.OCTET_STREAM);
-        return new Record(raw, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+        return record.withValue(raw).withOrigin("");
     }
 
     @Override

@@ -92,7 +92,7 @@ record CommonAncestor(SideState from, SideState to, long expiresMillis) {
     }
 
     private static Record content(Record record) {
-        return new Record(record.value(), Revision.NONE, 0, record.expiresMillis(), "");
+        return Record.of(record.value(), Revision.NONE, 0, record.expiresMillis());
     }
 
     private static long digest(Optional<Record> version) {

@@ -173,7 +173,6 @@ public final class Exporter {
 
     private static KeyedRecord record(ListedKey item) {
         long expiresMillis = item.expiresMillis().orElse(Record.NEVER);
-        return new KeyedRecord(
-                item.key(), new Record(item.value().orElseThrow(), item.revision(), 0, expiresMillis, ""));
+        return new KeyedRecord(item.key(), Record.of(item.value().orElseThrow(), item.revision(), 0, expiresMillis));
     }
 }

@@ -20,17 +20,16 @@ public sealed interface ParseResult {
         }
         return value.bytes().length() > Limits.MAX_VALUE_BYTES
                 ? new Unsupported("a value must have at most " + Limits.MAX_VALUE_BYTES + " bytes")
-                : new Parsed(new KeyedRecord(Bytes.wrap(key), new Record(value, Revision.NONE, 0, expiresMillis, "")));
+                : new Parsed(new KeyedRecord(Bytes.wrap(key), Record.of(value, Revision.NONE, 0, expiresMillis)));
     }
 
     /** Returns a collection with the key, revision and expiry time of a record. */
     static ParseResult of(KeyedRecord keyed, ElementSpool elements) {
-        Record record = new Record(
+        Record record = Record.of(
                 elements.summary().toValue(),
                 keyed.record().revision(),
                 0,
-                keyed.record().expiresMillis(),
-                "");
+                keyed.record().expiresMillis());
         return new Parsed(new KeyedRecord(keyed.key(), record), Optional.of(elements));
     }
 

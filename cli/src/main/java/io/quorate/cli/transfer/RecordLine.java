@@ -184,7 +184,7 @@ final class RecordLine {
             throw new InvalidRecordException("a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes");
         }
         Value value = summary.isPresent() ? summary.get() : value(object);
-        return new KeyedRecord(key, new Record(value, revision(object), 0, expiresMillis(object), ""));
+        return new KeyedRecord(key, Record.of(value, revision(object), 0, expiresMillis(object)));
     }
 
     /** A value that is not a string is stored as its JSON text, as in a {@code PUT}. A key must be a string. */

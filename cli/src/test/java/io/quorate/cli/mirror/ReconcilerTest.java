@@ -75,8 +75,7 @@ class ReconcilerTest {
         private Revision store(Bytes key, Optional<Value> value, long expiresMillis) {
             clock++;
             records.remove(key);
-            value.ifPresent(
-                    given -> records.put(key, new Record(given, new Revision(1, clock), clock, expiresMillis, "")));
+            value.ifPresent(given -> records.put(key, Record.of(given, new Revision(1, clock), clock, expiresMillis)));
             return CommonAncestor.revisionOf(at(key));
         }
 
@@ -192,7 +191,7 @@ class ReconcilerTest {
         from.store(KEY, Optional.of(Value.json("a")), 90 * MINUTE + from.aheadMillis);
         pass(true);
         Record source = from.at(KEY).orElseThrow();
-        from.records.put(KEY, new Record(source.value(), source.revision(), 0, 90 * MINUTE, ""));
+        from.records.put(KEY, Record.of(source.value(), source.revision(), 0, 90 * MINUTE));
         from.aheadMillis = 0;
         to.aheadMillis = 0;
         clock = 30 * MINUTE;

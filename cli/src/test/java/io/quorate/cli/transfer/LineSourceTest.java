@@ -41,7 +41,7 @@ class LineSourceTest {
     }
 
     private static ParseResult found(Bytes key, Value value, long expiresMillis) {
-        return new ParseResult.Parsed(new KeyedRecord(key, new Record(value, Revision.NONE, 0, expiresMillis, "")));
+        return new ParseResult.Parsed(new KeyedRecord(key, Record.of(value, Revision.NONE, 0, expiresMillis)));
     }
 
     private static ParseResult found(String key, String value) {
@@ -83,7 +83,7 @@ class LineSourceTest {
         assertThat(only("{\"key\":\"k\",\"value\":{\"a\":1.50}}")).isEqualTo(found("k", "{\"a\":1.50}"));
         assertThat(only("{\"key\":\"k\",\"value\":\"v\",\"revision\":\"7-41\"}"))
                 .isEqualTo(new ParseResult.Parsed(new KeyedRecord(
-                        Bytes.utf8("k"), new Record(Value.json("v"), new Revision(7, 41), 0, Record.NEVER, ""))));
+                        Bytes.utf8("k"), Record.of(Value.json("v"), new Revision(7, 41), 0, Record.NEVER))));
     }
 
     @ParameterizedTest

@@ -110,12 +110,7 @@ public final class StoredCollection {
         if (type.isEmpty()) {
             return stored;
         }
-        return new Record(
-                new CollectionSummary(type.get().label(), lengthOf(stored.value())).toValue(),
-                stored.revision(),
-                stored.modifiedMillis(),
-                stored.expiresMillis(),
-                stored.origin());
+        return stored.withValue(new CollectionSummary(type.get().label(), lengthOf(stored.value())).toValue());
     }
 
     /** Returns the type that a value from {@link #summarize} names; empty for any other value. */

@@ -33,12 +33,9 @@ public record ClockOffset(long millis) {
         if (isNone()) {
             return stored;
         }
-        return new Record(
-                stored.value(),
-                stored.revision(),
+        return stored.withTimes(
                 stored.origin().isEmpty() ? toWallTime(stored.modifiedMillis()) : stored.modifiedMillis(),
-                toWallTime(stored.expiresMillis()),
-                stored.origin());
+                toWallTime(stored.expiresMillis()));
     }
 
     /** A stored key as clients see it. */

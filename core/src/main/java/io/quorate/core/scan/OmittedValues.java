@@ -15,7 +15,7 @@ public final class OmittedValues {
                 Bytes.utf8(Integer.toString(record.value().bytes().length())),
                 "",
                 record.value().form());
-        return new Record(size, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+        return record.withValue(size).withOrigin("");
     }
 
     /** Returns the size in bytes of the value that was omitted; empty for a collection, or if it is unknown. */

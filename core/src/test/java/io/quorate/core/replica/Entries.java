@@ -37,7 +37,7 @@ public final class Entries {
     }
 
     public static Record record(String value) {
-        return new Record(Value.json(value), new Revision(1, 1), 0, Record.NEVER, "");
+        return Record.of(Value.json(value), new Revision(1, 1), 0, Record.NEVER);
     }
 
     public static Change put(String key, String value) {

@@ -68,7 +68,7 @@ final class MergedScanTest {
 
     private KeyedRecord record(Bytes key) {
         Value value = Value.json("v".repeat(valueBytes));
-        return new KeyedRecord(key, new Record(value, revision(), 0, Record.NEVER, ""));
+        return new KeyedRecord(key, Record.of(value, revision(), 0, Record.NEVER));
     }
 
     /** Replies to requests in random order until the scan finishes. */

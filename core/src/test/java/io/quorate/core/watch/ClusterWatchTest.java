@@ -41,7 +41,7 @@ class ClusterWatchTest {
         long index = log.size() + 1L;
         List<KeyChange> entry = new ArrayList<>();
         for (int item = 0; item < changes; item++) {
-            Record record = new Record(Value.json("v".repeat(valueBytes)), new Revision(1, index), 0, Record.NEVER, "");
+            Record record = Record.of(Value.json("v".repeat(valueBytes)), new Revision(1, index), 0, Record.NEVER);
             entry.add(new KeyChange.Put(Bytes.utf8("k%d-%d".formatted(partition, item)), record, item, index));
         }
         log.add(entry);

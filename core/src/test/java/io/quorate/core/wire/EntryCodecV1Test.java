@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EntryCodecV1Test {
     @Test
     void aRecordWhoseRevisionFollowsItsEntryIsRejected() {
-        Record record = new Record(Value.json("x"), new Revision(1, 3), 0, Record.NEVER, "");
+        Record record = Record.of(Value.json("x"), new Revision(1, 3), 0, Record.NEVER);
         Entry entry = new Entry(1, 2, 1, 0, 1, List.of(new Change.Put(Bytes.utf8("k"), record)));
         assertThatThrownBy(() -> LogRecordCodecV1.encode(new LogRecord.EntryWritten(0, entry)))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -44,7 +44,7 @@ class EntryCodecV1Test {
     @Test
     void aPutHasLittleOverhead() {
         Value value = Value.raw(Bytes.wrap(new byte[100]), Value.OCTET_STREAM);
-        Record record = new Record(value, Samples.REVISION, Samples.TIME, Record.NEVER, "");
+        Record record = Record.of(value, Samples.REVISION, Samples.TIME, Record.NEVER);
         Bytes key = Bytes.wrap(new byte[16]);
         assertThat(sizeOfEntry(List.of(new Change.Put(key, record)))).isLessThanOrEqualTo(116 + 5 + 16);
     }
@@ -73,7 +73,8 @@ class EntryCodecV1Test {
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1, Samples.TIME - 1, Samples.TIME, Samples.TIME + 1, Long.MAX_VALUE})
     void aModificationTimeAtAnyDistanceFromLogTimeRoundTrips(long modifiedMillis) {
-        Record record = new Record(Value.json("x"), Samples.REVISION, modifiedMillis, Samples.TIME, "eu-west");
+        Record record = Record.of(Value.json("x"), Samples.REVISION, modifiedMillis, Samples.TIME)
+                .withOrigin("eu-west");
         Entry entry = entry(List.of(new Change.Put(Bytes.utf8("k"), record)));
         ByteWriter writer = new ByteWriter();
 

@@ -98,8 +98,6 @@ class KeyRecordsV1Test {
     private static KeyRecord pair(String key, int sizeBytes) {
         Value value = Value.raw(Bytes.wrap(new byte[sizeBytes]), Value.OCTET_STREAM);
         return new KeyRecord(
-                Space.KEYS,
-                Bytes.utf8(key),
-                new Record(value, new Revision(3, key.length()), 1_000_000, Record.NEVER, ""));
+                Space.KEYS, Bytes.utf8(key), Record.of(value, new Revision(3, key.length()), 1_000_000, Record.NEVER));
     }
 }

@@ -138,8 +138,8 @@ final class RandomValues {
     }
 
     Record record(Revision revision, long modifiedMillis) {
-        return new Record(
-                value(), revision, modifiedMillis, anyBoolean() ? Record.NEVER : anyLong(), anyBoolean() ? "" : text());
+        return Record.of(value(), revision, modifiedMillis, anyBoolean() ? Record.NEVER : anyLong())
+                .withOrigin(anyBoolean() ? "" : text());
     }
 
     <E extends Enum<E>> E oneOf(E[] values) {

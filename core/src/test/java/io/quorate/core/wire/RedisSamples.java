@@ -110,7 +110,7 @@ final class RedisSamples {
                 new Change.Publish(new Publication(KEY, message, isShard, AFTER)),
                 new Change.Publish(new Publication(Bytes.EMPTY, Bytes.EMPTY, false, Optional.empty())),
                 new Change.RenewSession(
-                        IdempotencyIds.ofSlot(-2, 3, 4), new Record(slot, new Revision(2, 9), 1_000, 601_000, "")));
+                        IdempotencyIds.ofSlot(-2, 3, 4), Record.of(slot, new Revision(2, 9), 1_000, 601_000)));
         return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
     }
 
@@ -120,10 +120,10 @@ final class RedisSamples {
         List<Change> changes = new ArrayList<>();
         for (CollectionType type : CollectionType.ALL) {
             Value root = Value.raw(content, type.contentType());
-            changes.add(new Change.Put(Bytes.utf8(type.label()), new Record(root, revision, 1_000, Record.NEVER, "")));
+            changes.add(new Change.Put(Bytes.utf8(type.label()), Record.of(root, revision, 1_000, Record.NEVER)));
         }
         changes.add(new Change.PutPage(
-                PageKeys.page(id, 300), new Record(Value.raw(content, ""), revision, 1_000, Record.NEVER, "")));
+                PageKeys.page(id, 300), Record.of(Value.raw(content, ""), revision, 1_000, Record.NEVER)));
         changes.add(new Change.DeletePage(id));
         return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
     }

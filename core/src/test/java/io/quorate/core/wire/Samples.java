@@ -33,7 +33,7 @@ final class Samples {
     static final long TIME = 1_790_000_000_000L;
     static final ClockOffset OFFSET = new ClockOffset(-3_600_000);
     static final Revision REVISION = new Revision(7, 300);
-    static final Record JSON = new Record(Value.json("hello"), REVISION, TIME, Record.NEVER, "");
+    static final Record JSON = Record.of(Value.json("hello"), REVISION, TIME, Record.NEVER);
 
     static final Bytes ID = Bytes.wrap(HexFormat.of().parseHex("00112233445566778899aabbccddeeff"));
     static final Bytes OTHER_ID = Bytes.wrap(HexFormat.of().parseHex("ffeeddccbbaa99887766554433221100"));
@@ -50,9 +50,11 @@ final class Samples {
     static Map<String, Record> records() {
         Map<String, Record> samples = new LinkedHashMap<>();
         samples.put("json", JSON);
-        samples.put("expires", new Record(Value.json("x"), REVISION, TIME, TIME + 60_000, ""));
-        samples.put("origin", new Record(Value.json("x"), REVISION, TIME, Record.NEVER, "eu-west"));
-        samples.put("all", new Record(raw("image/png"), Revision.NONE, -1, 0, "überall"));
+        samples.put("expires", Record.of(Value.json("x"), REVISION, TIME, TIME + 60_000));
+        samples.put(
+                "origin",
+                Record.of(Value.json("x"), REVISION, TIME, Record.NEVER).withOrigin("eu-west"));
+        samples.put("all", Record.of(raw("image/png"), Revision.NONE, -1, 0).withOrigin("überall"));
         samples.put("raw-octets", raw(Value.OCTET_STREAM, 3));
         samples.put("raw-json", raw("application/json", 3));
         samples.put("raw-text", raw("text/plain", 3));
@@ -62,12 +64,11 @@ final class Samples {
         samples.put("raw-no-type", raw("", 0));
         samples.put(
                 "json-with-type",
-                new Record(
+                Record.of(
                         new Value(Bytes.utf8("1"), "application/json", ValueForm.JSON),
                         new Revision(Long.MAX_VALUE, Long.MAX_VALUE),
                         Long.MIN_VALUE,
-                        Long.MIN_VALUE,
-                        ""));
+                        Long.MIN_VALUE));
         return samples;
     }
 
@@ -141,12 +142,13 @@ final class Samples {
 
     /** The record that stores the outcome for an idempotency key. */
     private static Record outcomeRecord() {
-        return new Record(Value.raw(IdempotencyRecordCodecV1.encode(APPLIED), ""), REVISION, TIME, TIME + 600_000, "");
+        return Record.of(Value.raw(IdempotencyRecordCodecV1.encode(APPLIED), ""), REVISION, TIME, TIME + 600_000);
     }
 
     /** An entry with every kind of change. */
     static Entry entry() {
-        Record replicated = new Record(raw("image/png"), REVISION, TIME - 5_000, TIME + 1_000, "eu-west");
+        Record replicated = Record.of(raw("image/png"), REVISION, TIME - 5_000, TIME + 1_000)
+                .withOrigin("eu-west");
         return new Entry(
                 REVISION.term(),
                 REVISION.index(),
@@ -167,8 +169,7 @@ final class Samples {
 
     /** An entry with the changes that sessions log. */
     private static Entry sessionEntry() {
-        Record state =
-                new Record(Value.raw(SessionStateCodecV1.encode(TWO_WRITES), ""), REVISION, TIME, TIME + 60_000, "");
+        Record state = Record.of(Value.raw(SessionStateCodecV1.encode(TWO_WRITES), ""), REVISION, TIME, TIME + 60_000);
         return new Entry(
                 REVISION.term(),
                 REVISION.index(),
@@ -186,6 +187,6 @@ final class Samples {
 
     private static Record raw(String contentType, int length) {
         Value value = Value.raw(Bytes.copyOf(new byte[] {1, 2, 3}, 0, length), contentType);
-        return new Record(value, REVISION, TIME, Record.NEVER, "");
+        return Record.of(value, REVISION, TIME, Record.NEVER);
     }
 }

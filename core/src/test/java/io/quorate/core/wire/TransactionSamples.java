@@ -45,7 +45,7 @@ final class TransactionSamples {
     private static final TransactionId ID = new TransactionId(3, 7, 300);
     private static final RoundId ROUND = new RoundId(5, -9_000);
     private static final Revision INTENT = new Revision(2, 9);
-    private static final Record RECORD = new Record(Value.json("1"), INTENT, 1_000, 61_000, "");
+    private static final Record RECORD = Record.of(Value.json("1"), INTENT, 1_000, 61_000);
     private static final List<KeyUse> USES = List.of(
             new KeyUse(KEY, KeyUse.Access.WRITE, KeyUse.Need.VERSION),
             new KeyUse(Bytes.utf8("k"), KeyUse.Access.READ, KeyUse.Need.VALUE));
@@ -56,8 +56,8 @@ final class TransactionSamples {
 
     static List<Format<?>> formats() {
         var intent = new TransactionRecord.Intent(ID, List.of(Bytes.utf8("k")), List.of(KEY));
-        var slot = new Record(
-                Value.raw(TransactionCodecV1.encode(intent), ""), new Revision(3, 12), 2_000, Record.NEVER, "");
+        var slot =
+                Record.of(Value.raw(TransactionCodecV1.encode(intent), ""), new Revision(3, 12), 2_000, Record.NEVER);
         List<Change> resolved =
                 List.of(new Change.Put(KEY, RECORD), new Change.RenewSession(IdempotencyIds.ofTransaction(258), slot));
         return List.of(

@@ -47,7 +47,7 @@ class ParticipantTest extends RedisScenario {
         Revision intent = vote(key).revision();
         long millis = vote(key).logTimeMillis();
         var put = new Change.Put(
-                Bytes.utf8(key), new Record(Value.raw(Bytes.utf8("new"), ""), intent, millis, Record.NEVER, ""));
+                Bytes.utf8(key), Record.of(Value.raw(Bytes.utf8("new"), ""), intent, millis, Record.NEVER));
         step(
                 "commit " + key,
                 new TransactionRequest.Commit(

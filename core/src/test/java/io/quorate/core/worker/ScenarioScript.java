@@ -300,7 +300,7 @@ public final class ScenarioScript {
             disk.damage(Bytes.utf8(sides[0]));
             return;
         }
-        Record wrong = new Record(Value.json(sides[1]), new Revision(1, 1), 0, Record.NEVER, "");
+        Record wrong = Record.of(Value.json(sides[1]), new Revision(1, 1), 0, Record.NEVER);
         disk.damage(ScenarioCluster.PARTITION, Bytes.utf8(sides[0]), wrong);
     }
 

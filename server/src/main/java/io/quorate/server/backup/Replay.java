@@ -115,9 +115,7 @@ public final class Replay implements AutoCloseable {
         }
 
         Record restored(Record record) {
-            return isExpired(record)
-                    ? new Record(record.value(), record.revision(), 0, ALREADY_EXPIRED_MILLIS, record.origin())
-                    : offset.toWallTime(record);
+            return isExpired(record) ? record.withTimes(0, ALREADY_EXPIRED_MILLIS) : offset.toWallTime(record);
         }
 
         /** Whether a clear has removed what the key held at that index. */

@@ -123,8 +123,8 @@ final class BackedUpCluster {
         Bytes key = Bytes.utf8("k" + random.nextInt(30));
         int partition = new Partitioning(PARTITIONS).of(key);
         LogPosition last = positions.get(partition);
-        Record record = new Record(
-                Value.json("v" + random.nextInt()), new Revision(term, last.index() + 1), wallMillis, Record.NEVER, "");
+        Record record = Record.of(
+                Value.json("v" + random.nextInt()), new Revision(term, last.index() + 1), wallMillis, Record.NEVER);
         int dice = random.nextInt(400);
         KeyRanges range = new KeyRanges(List.of(key, Bytes.utf8(key + "~")));
         Change change = switch (dice) {

@@ -244,7 +244,7 @@ class BackupFaultsTest {
 
     @Test
     void anAbortedFullBackupLeavesNoFiles() {
-        Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
+        Record large = Record.of(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER);
         AtomicInteger chunks = new AtomicInteger();
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
         assertThatThrownBy(() -> cluster.archive.writeFullBackup(

@@ -44,8 +44,7 @@ class ReplayClearTest {
     private Catalog catalog;
 
     private static Change.Put put(String key, long index) {
-        return new Change.Put(
-                Bytes.utf8(key), new Record(Value.json("1"), new Revision(1, index), 0, Record.NEVER, ""));
+        return new Change.Put(Bytes.utf8(key), Record.of(Value.json("1"), new Revision(1, index), 0, Record.NEVER));
     }
 
     private static RestorePoint pointAt(long index) {

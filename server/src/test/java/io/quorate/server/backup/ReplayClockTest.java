@@ -41,7 +41,7 @@ class ReplayClockTest {
 
     /** Creates a full backup with one key at entry 1, and an entry 2 that logs another offset. */
     private Catalog backUp(Path directory, ClockOffset atCopy, ClockOffset later) {
-        Record record = new Record(Value.json("1"), new Revision(1, 1), LOG_TIME, LOG_TIME + TTL, "");
+        Record record = Record.of(Value.json("1"), new Revision(1, 1), LOG_TIME, LOG_TIME + TTL);
         var records = List.of(new KeyRecordsV1.KeyRecord(Space.KEYS, KEY, record));
         var source = new ChunkedSnapshotSource(records.iterator(), 0, () -> {});
         BackupFile copy = archive.writeFullBackup(0, new LogPosition(1, 1), LOG_TIME, source, _ -> {})

@@ -73,7 +73,7 @@ class ReplayCollectionsTest {
         }
 
         Record record(Value value, long expiresMillis) {
-            return new Record(value, new Revision(1, log.size() + 1), 0, expiresMillis, "");
+            return Record.of(value, new Revision(1, log.size() + 1), 0, expiresMillis);
         }
 
         void push(String name, int count, long expiresMillis) {

@@ -37,7 +37,7 @@ class ReplayTransactionsTest {
     private static final Bytes KEY = Bytes.utf8("key");
 
     private static Record record(Bytes content, long index) {
-        return new Record(Value.raw(content, ""), new Revision(1, index), 0, Record.NEVER, "");
+        return Record.of(Value.raw(content, ""), new Revision(1, index), 0, Record.NEVER);
     }
 
     private static Entry decision(long index, long intentIndex) {

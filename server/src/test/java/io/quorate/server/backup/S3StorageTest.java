@@ -65,7 +65,7 @@ class S3StorageTest {
     }
 
     private static FullBackup copyOfThreeParts(Archive archive) {
-        Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
+        Record large = Record.of(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER);
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
         return archive.writeFullBackup(
                 0, LogPosition.START, 0, new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}), _ -> {});

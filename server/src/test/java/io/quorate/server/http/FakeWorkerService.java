@@ -162,11 +162,11 @@ final class FakeWorkerService implements WorkerService {
     }
 
     private void store(Bytes key, Value value, Revision revision, long expiresMillis) {
-        records.put(key, new Record(value, revision, 0, expiresMillis, ""));
+        records.put(key, Record.of(value, revision, 0, expiresMillis));
     }
 
     void store(Bytes key, Value value, Revision revision) {
-        records.put(key, new Record(value, revision, 0, Record.NEVER, ""));
+        records.put(key, Record.of(value, revision, 0, Record.NEVER));
     }
 
     @Override

@@ -95,7 +95,7 @@ class UiWatchHttpTest {
     }
 
     private static KeyChange put(String key, String value, long index) {
-        Record record = new Record(Value.json(value), new Revision(3, index), 0, Record.NEVER, "");
+        Record record = Record.of(Value.json(value), new Revision(3, index), 0, Record.NEVER);
         return new KeyChange.Put(Bytes.utf8(key), record, 0, 1_000);
     }
 

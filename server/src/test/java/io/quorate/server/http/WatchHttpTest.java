@@ -105,7 +105,7 @@ class WatchHttpTest {
     }
 
     private static KeyChange put(String key, long index, int item) {
-        Record record = new Record(Value.json("v" + index), new Revision(3, index), 0, Record.NEVER, "");
+        Record record = Record.of(Value.json("v" + index), new Revision(3, index), 0, Record.NEVER);
         return new KeyChange.Put(Bytes.utf8(key), record, item, 1_000);
     }
 
@@ -218,7 +218,7 @@ class WatchHttpTest {
         HttpResponse<InputStream> slow =
                 startedAfter(client.sendAsync(request("/watch"), BodyHandlers.ofInputStream()));
         String large = "v".repeat(1_000_000);
-        Record record = new Record(Value.json(large), new Revision(3, 11), 0, Record.NEVER, "");
+        Record record = Record.of(Value.json(large), new Revision(3, 11), 0, Record.NEVER);
         int taken = 0;
         for (long index = 11; index < 60 && held(0); index++, taken++) {
             response(0, List.of(new KeyChange.Put(Bytes.utf8("k"), record, 0, 1)), index);

@@ -118,7 +118,7 @@ final class FakeKeyspace implements WorkerService {
     }
 
     private Record record(Value value, long expiresMillis) {
-        return new Record(value, new Revision(3, ++index), 0, expiresMillis, "");
+        return Record.of(value, new Revision(3, ++index), 0, expiresMillis);
     }
 
     private Optional<Record> current(Bytes key) {

@@ -207,10 +207,15 @@ public abstract class KeyValueStoreContract extends PageContract {
         records.put(key("raw"), plain(Value.raw(key("{\"a\":1}"), "application/json")));
         records.put(key("no type"), plain(Value.raw(binary, "")));
         records.put(key("bytes"), plain(Value.raw(binary, Value.OCTET_STREAM)));
-        records.put(binary, new Record(Value.json("v"), new Revision(1L << 40, 1L << 50), 0, 0, "elsewhere"));
-        records.put(key("past"), new Record(Value.json("v"), Revision.NONE, -1, -62_135_596_800_001L, ""));
         records.put(
-                key("far"), new Record(Value.json("v"), Revision.NONE, Long.MIN_VALUE, Long.MAX_VALUE - 1, "import"));
+                binary,
+                Record.of(Value.json("v"), new Revision(1L << 40, 1L << 50), 0, 0)
+                        .withOrigin("elsewhere"));
+        records.put(key("past"), Record.of(Value.json("v"), Revision.NONE, -1, -62_135_596_800_001L));
+        records.put(
+                key("far"),
+                Record.of(Value.json("v"), Revision.NONE, Long.MIN_VALUE, Long.MAX_VALUE - 1)
+                        .withOrigin("import"));
         records.put(key("../../etc/passwd"), plain(Value.json("v")));
         records.put(key("."), plain(Value.json("dot")));
         records.put(key("pid"), plain(Value.json("4711")));
@@ -230,7 +235,7 @@ public abstract class KeyValueStoreContract extends PageContract {
     }
 
     private static Record plain(Value value) {
-        return new Record(value, new Revision(1, 1), 1_700_000_000_000L, Record.NEVER, "");
+        return Record.of(value, new Revision(1, 1), 1_700_000_000_000L, Record.NEVER);
     }
 
     @Test

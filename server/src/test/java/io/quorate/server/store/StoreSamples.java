@@ -47,7 +47,7 @@ public final class StoreSamples {
     }
 
     public static Record expiring(long index, String text, long expiresMillis) {
-        return new Record(Value.json(text), new Revision(1, index), 1_700_000_000_000L + index, expiresMillis, "");
+        return Record.of(Value.json(text), new Revision(1, index), 1_700_000_000_000L + index, expiresMillis);
     }
 
     public static ReplicaMeta meta(int partition, int generation, long index) {
@@ -98,7 +98,7 @@ public final class StoreSamples {
         for (int number = 0; number < count; number++) {
             byte[] content = new byte[100];
             random.nextBytes(content);
-            Record page = new Record(Value.raw(Bytes.wrap(content), ""), new Revision(1, 1), 0, Record.NEVER, "");
+            Record page = Record.of(Value.raw(Bytes.wrap(content), ""), new Revision(1, 1), 0, Record.NEVER);
             pages.add(new StoredChange(Space.PAGES, PageKeys.page(id, number), Optional.of(page)));
         }
         return pages;

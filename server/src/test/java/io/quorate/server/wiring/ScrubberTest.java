@@ -30,7 +30,7 @@ class ScrubberTest {
     private static void write(JsonStore store, int partition) {
         List<StoredChange> changes = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
-            Record record = new Record(Value.json("v".repeat(100_000)), new Revision(1, 1), 0, Record.NEVER, "");
+            Record record = Record.of(Value.json("v".repeat(100_000)), new Revision(1, 1), 0, Record.NEVER);
             Bytes key = Bytes.utf8("p%d-%02d".formatted(partition, i));
             changes.add(new StoredChange(Space.KEYS, key, Optional.of(record)));
         }

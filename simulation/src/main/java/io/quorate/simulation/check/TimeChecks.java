@@ -149,6 +149,6 @@ public final class TimeChecks {
         long ttl = record.expiresMillis() == Record.NEVER
                 ? Record.NEVER
                 : record.expiresMillis() - record.modifiedMillis();
-        return new Record(record.value(), record.revision(), 0, ttl, record.origin());
+        return record.withTimes(0, ttl);
     }
 }

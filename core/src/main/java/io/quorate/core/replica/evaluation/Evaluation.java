@@ -111,7 +111,7 @@ public final class Evaluation {
     }
 
     private Result stored(Value value, long expiresMillis, Optional<Bytes> result) {
-        return new Result.Store(new Record(value, revision, logTimeMillis, expiresMillis, ""), result);
+        return new Result.Store(Record.of(value, revision, logTimeMillis, expiresMillis), result);
     }
 
     private Result add(Command.Add command, Optional<Record> current) {
@@ -163,7 +163,8 @@ public final class Evaluation {
         long wallMillis = time == Command.Replicate.ONLY_IF_ABSENT ? offset.toWallTime(logTimeMillis) : time;
         long modified = command.origin().isEmpty() ? offset.toLogTime(wallMillis) : wallMillis;
         return new Result.Store(
-                new Record(command.value(), revision, modified, Record.NEVER, command.origin()), Optional.empty());
+                Record.of(command.value(), revision, modified, Record.NEVER).withOrigin(command.origin()),
+                Optional.empty());
     }
 
     private static boolean isNewer(Command.Replicate command, Record record) {

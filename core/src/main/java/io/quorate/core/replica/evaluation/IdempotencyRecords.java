@@ -58,12 +58,11 @@ public final class IdempotencyRecords {
     public Change store(IdempotencyKey idempotency, IdempotencyRecord outcome, Revision revision, long logTimeMillis) {
         return new Change.RecordOutcome(
                 idempotency.id(),
-                new Record(
+                Record.of(
                         Value.raw(IdempotencyRecordCodecV1.encode(outcome), ""),
                         revision,
                         logTimeMillis,
-                        logTimeMillis + settings.idempotencyMillis(),
-                        ""));
+                        logTimeMillis + settings.idempotencyMillis()));
     }
 
     /** Returns the outcome for a retry. */

@@ -88,12 +88,7 @@ public final class RemoteKeys {
     }
 
     private static Record withId(Record record, Bytes id) {
-        return new Record(
-                StoredCollection.withId(record.value(), id),
-                record.revision(),
-                record.modifiedMillis(),
-                record.expiresMillis(),
-                record.origin());
+        return record.withValue(StoredCollection.withId(record.value(), id));
     }
 
     /** The size of the values that have been read. */
@@ -163,7 +158,7 @@ public final class RemoteKeys {
         }
         Part part = owner.getValue().part();
         Record record =
-                new Record(Value.raw(content, ""), part.reply.revision(), part.reply.logTimeMillis(), Record.NEVER, "");
+                Record.of(Value.raw(content, ""), part.reply.revision(), part.reply.logTimeMillis(), Record.NEVER);
         part.changes.add(
                 content.isEmpty()
                         ? new Change.DeletePage(translate(key, owner))

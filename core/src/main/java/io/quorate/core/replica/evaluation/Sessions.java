@@ -122,7 +122,7 @@ public final class Sessions {
 
     private Record record(SessionState state, String owner, Revision revision, long logTimeMillis) {
         Bytes encoded = SessionStateCodecV1.encode(state);
-        return new Record(
-                Value.raw(encoded, ""), revision, logTimeMillis, logTimeMillis + settings.sessionIdleMillis(), owner);
+        return Record.of(Value.raw(encoded, ""), revision, logTimeMillis, logTimeMillis + settings.sessionIdleMillis())
+                .withOrigin(owner);
     }
 }

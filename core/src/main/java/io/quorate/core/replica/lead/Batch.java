@@ -175,7 +175,7 @@ final class Batch {
     }
 
     private Record record(Bytes content) {
-        return new Record(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER, "");
+        return Record.of(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER);
     }
 
     private void merge(Map<Bytes, Integer> positions, Bytes key, Change change) {

@@ -167,7 +167,7 @@ public final class ExpirySweeper {
                 batch.makeRoomFor(List.of(), Optional.of(id));
                 Value replies = found.get().value();
                 batch.add(new Change.RenewSession(
-                        id, new Record(replies, batch.revision(), batch.logTimeMillis(), keepsSlotsUntilMillis, "")));
+                        id, Record.of(replies, batch.revision(), batch.logTimeMillis(), keepsSlotsUntilMillis)));
                 bytes += replies.bytes().length();
             }
         }

@@ -71,7 +71,7 @@ final class NotificationSetting {
             Value value = Value.raw(RunCodecV1.encode(events), "");
             batch.add(new Change.RenewSession(
                     IdempotencyIds.NOTIFICATIONS,
-                    new Record(value, batch.revision(), batch.logTimeMillis(), Record.NEVER, "")));
+                    Record.of(value, batch.revision(), batch.logTimeMillis(), Record.NEVER)));
             current = events;
         }
         return batch.lastAssignedIndex();

@@ -238,8 +238,8 @@ final class RunLog {
         Bytes encoded = RunCodecV1.encode(
                 new SlotRecord(request.attempt().orElseThrow().sequence(), isLast, publishedIndex > 0, stored));
         long now = batch.logTimeMillis();
-        Record record = new Record(
-                Value.raw(encoded, ""), batch.revision(), now, now + context.settings.idempotencyMillis(), "");
+        Record record =
+                Record.of(Value.raw(encoded, ""), batch.revision(), now, now + context.settings.idempotencyMillis());
         batch.add(new Change.RenewSession(recordId(), record));
         lastIndex = batch.index();
         recordedUpTo(end);

@@ -104,7 +104,7 @@ final class RunView implements PartitionView {
     static Record withoutString(Record record) {
         return CollectionType.of(record.value()).isPresent()
                 ? record
-                : new Record(OMITTED, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+                : record.withValue(OMITTED).withOrigin("");
     }
 
     RemoteKeys remote() {

@@ -29,7 +29,7 @@ class CopyCommandsTest {
     void store() {
         redis.stored.put(
                 Databases.stored(1, Bytes.utf8("a")),
-                new Record(JSON, new Revision(1, 1), 0, CommandFixture.NOW_MILLIS + 700, ""));
+                Record.of(JSON, new Revision(1, 1), 0, CommandFixture.NOW_MILLIS + 700));
         redis.call("SET b old");
         redis.events();
     }

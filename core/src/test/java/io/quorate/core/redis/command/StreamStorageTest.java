@@ -80,7 +80,7 @@ class StreamStorageTest {
         CommandFixture later = new CommandFixture(CommandFixture.NOW_MILLIS + millis);
         later.stored.put(
                 Databases.stored(1, KEY),
-                new Record(redis.keyspace.stored(KEY).orElseThrow(), new Revision(1, 1), 0, Record.NEVER, ""));
+                Record.of(redis.keyspace.stored(KEY).orElseThrow(), new Revision(1, 1), 0, Record.NEVER));
         assertThat(later.call("XREADGROUP GROUP g c STREAMS s >")).isEqualTo("nil");
         return later.keyspace.changedBytes();
     }

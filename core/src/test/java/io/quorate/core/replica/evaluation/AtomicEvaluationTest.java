@@ -38,7 +38,7 @@ final class AtomicEvaluationTest {
     }
 
     private static Change stored(String key, String value) {
-        return new Change.Put(key(key), new Record(Value.json(value), REVISION, 100, Record.NEVER, ""));
+        return new Change.Put(key(key), Record.of(Value.json(value), REVISION, 100, Record.NEVER));
     }
 
     @Test
@@ -72,8 +72,7 @@ final class AtomicEvaluationTest {
                         List.of(
                                 ItemResult.of(Optional.of(Entries.record("1"))),
                                 new ItemResult(true, Optional.of(Bytes.utf8("5"))),
-                                ItemResult.of(
-                                        Optional.of(new Record(Value.json("5"), REVISION, 100, Record.NEVER, ""))))));
+                                ItemResult.of(Optional.of(Record.of(Value.json("5"), REVISION, 100, Record.NEVER))))));
         assertThat(of(new Command.Get(key("b"))))
                 .isEqualTo(new AtomicEvaluation.Accepted(List.of(), List.of(ItemResult.of(Optional.empty()))));
         assertThat(of(put("b", "2"), new Command.Get(key("a"), new Condition.Absent())))

@@ -46,11 +46,11 @@ final class EvaluationTest {
     private final Evaluation evaluation = new Evaluation(NEXT, LOG_TIME, ClockOffset.NONE);
 
     private static Record existing(String value) {
-        return new Record(Value.json(value), EXISTING, 1_000, EXPIRES, "");
+        return Record.of(Value.json(value), EXISTING, 1_000, EXPIRES);
     }
 
     private static Record written(Value value, long expiresMillis) {
-        return new Record(value, NEXT, LOG_TIME, expiresMillis, "");
+        return Record.of(value, NEXT, LOG_TIME, expiresMillis);
     }
 
     private static Evaluation.Result stored(Record record) {
@@ -107,12 +107,14 @@ final class EvaluationTest {
     @ParameterizedTest
     @CsvSource({"1001, z, true", "1000, z, true", "1000, a, false", "999, z, false"})
     void aReplicatedRecordReplacesOnlyAnOlderOne(long time, String origin, boolean newer) {
-        Optional<Record> current = Optional.of(new Record(Value.json("41"), EXISTING, 1_000, EXPIRES, "m"));
+        Optional<Record> current = Optional.of(
+                Record.of(Value.json("41"), EXISTING, 1_000, EXPIRES).withOrigin("m"));
 
         var result = evaluation.of(new Command.Replicate(KEY, NEW, time, origin), current);
 
         assertThat(result)
-                .isEqualTo(newer ? stored(new Record(NEW, NEXT, time, Record.NEVER, origin)) : failed(current));
+                .isEqualTo(
+                        newer ? stored(Record.of(NEW, NEXT, time, Record.NEVER).withOrigin(origin)) : failed(current));
     }
 
     @Test
@@ -120,7 +122,7 @@ final class EvaluationTest {
         Command.Replicate command = new Command.Replicate(KEY, NEW, Command.Replicate.ONLY_IF_ABSENT, "eu");
 
         assertThat(evaluation.of(command, Optional.empty()))
-                .isEqualTo(stored(new Record(NEW, NEXT, LOG_TIME, Record.NEVER, "eu")));
+                .isEqualTo(stored(Record.of(NEW, NEXT, LOG_TIME, Record.NEVER).withOrigin("eu")));
         assertThat(evaluation.of(command, Optional.of(existing("41")))).isEqualTo(failed(Optional.of(existing("41"))));
     }
 
@@ -142,7 +144,7 @@ final class EvaluationTest {
     @Test
     void invalidUtf8IsNotAnInteger() {
         Value bytes = Value.raw(Bytes.copyOf(new byte[] {-1, 49}), Value.OCTET_STREAM);
-        Record record = new Record(bytes, EXISTING, 0, Record.NEVER, "");
+        Record record = Record.of(bytes, EXISTING, 0, Record.NEVER);
 
         assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(record)))
                 .isInstanceOfSatisfying(Evaluation.Result.Reject.class, EvaluationTest::isNotAnInteger);
@@ -182,7 +184,7 @@ final class EvaluationTest {
     @Test
     void anAddKeepsFormAndContentType() {
         Value raw = Value.raw(Bytes.utf8("1"), "text/plain");
-        Record record = new Record(raw, EXISTING, 0, Record.NEVER, "");
+        Record record = Record.of(raw, EXISTING, 0, Record.NEVER);
 
         assertThat(evaluation.of(new Command.Add(KEY, 1), Optional.of(record)))
                 .isInstanceOfSatisfying(Evaluation.Result.Store.class, store -> {

@@ -118,7 +118,7 @@ final class MemoryRangeTest {
 
     @Test
     void keysExpiredByLogTimeAreHidden() {
-        apply(new Change.Put(key("a"), new Record(Value.json("1"), new Revision(1, 1), 0, 20, "")));
+        apply(new Change.Put(key("a"), Record.of(Value.json("1"), new Revision(1, 1), 0, 20)));
         ScannedPage before = page("", Bytes.EMPTY, 10, ScanDetail.VALUES);
         assertThat(before.count()).isEqualTo(1);
         assertThat(before.expiresMillis()).isEqualTo(20);

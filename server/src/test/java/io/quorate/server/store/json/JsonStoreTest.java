@@ -75,13 +75,13 @@ class JsonStoreTest {
 
     @Test
     void aKeyFileContainsItsRecord() throws Exception {
-        Record plain = new Record(Value.json("hello"), Revision.NONE, 0, Record.NEVER, "");
-        Record full = new Record(
-                Value.raw(Bytes.wrap(new byte[] {-1, 0}), "image/png"),
-                new Revision(3, 17),
-                1_700_000_000_123L,
-                1_700_000_060_000L,
-                "other");
+        Record plain = Record.of(Value.json("hello"), Revision.NONE, 0, Record.NEVER);
+        Record full = Record.of(
+                        Value.raw(Bytes.wrap(new byte[] {-1, 0}), "image/png"),
+                        new Revision(3, 17),
+                        1_700_000_000_123L,
+                        1_700_000_060_000L)
+                .withOrigin("other");
         store.write(meta(5, 0, 1), List.of(put("mykey", plain), put("a/b c%", record(17, "\"ü\"")), put("x", full)));
 
         assertThat(file("mykey")).isEqualTo("{\"value\": \"hello\"}\n");

@@ -34,7 +34,7 @@ class RecordDirectoryTest {
     }
 
     private static KeyedRecord text(Bytes key, String value) {
-        return new KeyedRecord(key, new Record(Value.json(value), Revision.NONE, 0, Record.NEVER, ""));
+        return new KeyedRecord(key, Record.of(Value.json(value), Revision.NONE, 0, Record.NEVER));
     }
 
     private Content written(String name, String content) throws IOException {
@@ -88,7 +88,7 @@ class RecordDirectoryTest {
         for (int i = 0; i < 600; i++) {
             records.add(new KeyedRecord(
                     Bytes.wrap(new byte[] {-1, (byte) (i >> 8), (byte) i}),
-                    new Record(image, new Revision(3, i + 1), 0, 1_700_000_000_123L, "")));
+                    Record.of(image, new Revision(3, i + 1), 0, 1_700_000_000_123L)));
         }
         directory.write(records);
 
