@@ -26,9 +26,21 @@ public final class TransactionCounts {
         }
     }
 
-    public long completed;
-    public long aborted;
-    public long conflicts;
+    private long completed;
+    private long aborted;
+    private long conflicts;
+
+    public void countCompleted() {
+        completed++;
+    }
+
+    public void countAborted() {
+        aborted++;
+    }
+
+    public void countConflict() {
+        conflicts++;
+    }
 
     public Totals totals() {
         return new Totals(0, 0, 0, 0, completed, aborted, conflicts);

@@ -98,7 +98,7 @@ public final class ReplicaRoles implements Replica.Role {
         follower.termRaised();
         fencing.termRaised();
         receiver.cancel();
-        context.changed.set(partition);
+        context.reports.changed(partition);
     }
 
     private void depose() {
@@ -121,7 +121,7 @@ public final class ReplicaRoles implements Replica.Role {
         if (accepted) {
             leader = new Leader(replica, context, directive);
             leader.start();
-            context.changed.set(partition);
+            context.reports.changed(partition);
         }
     }
 
@@ -180,7 +180,7 @@ public final class ReplicaRoles implements Replica.Role {
     public void applied(Entry entry) {
         if (leader != null) {
             leader.applied(entry);
-        } else if (context.registered && !replica.isDamaged()) {
+        } else if (context.isRegistered() && !replica.isDamaged()) {
             // Bounded reads need the table. Until registration, the store may hold a dropped replica.
             replica.transactions().load();
         }
@@ -204,7 +204,7 @@ public final class ReplicaRoles implements Replica.Role {
     public void measured(long sizeBytes) {
         if (sizeBytes != storedBytes) {
             storedBytes = sizeBytes;
-            context.progressed.set(partition);
+            context.reports.progressed(partition);
         }
     }
 

@@ -44,7 +44,7 @@ final class DirectiveHandler {
     }
 
     void execute(String controller, Directive directive) {
-        if (!context.registered) {
+        if (!context.isRegistered()) {
             return;
         }
         Optional<ReplicaRoles> replica = replicas.find(directive.partition());
@@ -82,7 +82,7 @@ final class DirectiveHandler {
      * report.
      */
     private void reportAgain(ReplicaRoles replica) {
-        context.changed.set(replica.partition);
+        context.reports.changed(replica.partition);
     }
 
     private void create(Directive.Create directive) {
@@ -95,7 +95,7 @@ final class DirectiveHandler {
         replica.termWrittenAt(replica.persist(new LogRecord.ReplicaCreated(directive.partition(), term, generation)));
         replicas.add(roles);
         replica.table().ignoreStoreUntil(replica.flush());
-        context.changed.set(directive.partition());
+        context.reports.changed(directive.partition());
     }
 
     private void drop(ReplicaRoles replica, Directive.Drop directive) {
@@ -108,6 +108,6 @@ final class DirectiveHandler {
         context.persist(new LogRecord.ReplicaDropped(replica.partition, term, generation));
         context.emit(new Effect.Flush(replica.partition, meta, FrozenTable.empty()));
         checkpoint.dropped(replica.partition);
-        context.fullReportDue = true;
+        context.reports.requireFullReport();
     }
 }

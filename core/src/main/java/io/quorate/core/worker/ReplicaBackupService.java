@@ -24,7 +24,7 @@ public final class ReplicaBackupService {
 
     /** Makes the leaders stream their entries ({@link Effect.BackUp}) and report their commit positions. */
     public void round(BackupMessage.Round round) {
-        context.backedUp = round.covered();
+        context.backedUp(round.covered());
         if (round.id().epoch() > 0) {
             context.observe(round.id());
         }
@@ -35,7 +35,7 @@ public final class ReplicaBackupService {
     }
 
     public void stop() {
-        context.backedUp = null;
+        context.backedUp(null);
     }
 
     /**

@@ -39,10 +39,7 @@ final class ReplicaReporter {
     }
 
     boolean isEmpty() {
-        return !context.fullReportDue
-                && context.changed.isEmpty()
-                && context.progressed.isEmpty()
-                && reportedSequence == context.durableSequence();
+        return context.reports.isEmpty() && reportedSequence == context.durableSequence();
     }
 
     /**
@@ -65,13 +62,14 @@ final class ReplicaReporter {
     List<PartitionReport> take(int limit) {
         if (context.nanos() - progressReportedNanos >= PROGRESS_INTERVAL_NANOS) {
             progressReportedNanos = context.nanos();
-            context.changed.or(context.progressed);
+            context.reports.includeProgress();
         }
         List<PartitionReport> reports = new ArrayList<>();
-        while (!context.changed.isEmpty() && reports.size() < limit) {
-            int partition = context.changed.nextSetBit(0);
-            context.changed.clear(partition);
-            context.progressed.clear(partition);
+        while (reports.size() < limit) {
+            int partition = context.reports.take();
+            if (partition < 0) {
+                break;
+            }
             replicas.find(partition).ifPresent(replica -> reports.add(replica.report()));
         }
         taken = reports;
@@ -81,9 +79,7 @@ final class ReplicaReporter {
     }
 
     List<PartitionReport> takeAll() {
-        context.changed.clear();
-        context.progressed.clear();
-        context.fullReportDue = false;
+        context.reports.tookFullReport();
         taken = replicas.all().stream().map(ReplicaRoles::report).toList();
         tookAll = true;
         markSequenceReported();
@@ -95,19 +91,21 @@ final class ReplicaReporter {
      * overloaded controller.
      */
     void lost() {
-        context.fullReportDue |= tookAll;
+        if (tookAll) {
+            context.reports.requireFullReport();
+        }
         reportedSequence = -1;
         logWasIdle = false;
-        taken.forEach(report -> context.changed.set(report.partition()));
+        taken.forEach(report -> context.reports.changed(report.partition()));
     }
 
     /** Returns the partitions whose leader on this worker is stalled. */
     List<Integer> stalled() {
         List<Integer> stalled = new ArrayList<>();
-        for (int p = context.waiting.nextSetBit(0); p >= 0; p = context.waiting.nextSetBit(p + 1)) {
+        for (int p : context.reports.awaitingQuorum()) {
             Optional<Leader> leader =
                     replicas.find(p).flatMap(ReplicaRoles::leader).filter(Leader::awaitsQuorum);
-            context.waiting.set(p, leader.isPresent());
+            context.reports.awaitsQuorum(p, leader.isPresent());
             if (leader.filter(Leader::isStalled).isPresent()) {
                 stalled.add(p);
             }

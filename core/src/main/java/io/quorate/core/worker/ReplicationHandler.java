@@ -60,7 +60,7 @@ final class ReplicationHandler {
                             .clock()
                             .observe(append.term(), append.logTimeMillis().getAsLong()));
         }
-        if (!context.registered) {
+        if (!context.isRegistered()) {
             defer(from, request);
             return;
         }

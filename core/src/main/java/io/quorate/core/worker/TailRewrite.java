@@ -44,7 +44,7 @@ final class TailRewrite {
         long budgetBytes = context.logIsFull() ? Long.MAX_VALUE : context.writtenBytes() - writtenBefore;
         long limit = LIMIT_FACTOR * context.settings.maxUncommittedBytes();
         long copied = 0;
-        if (context.diskIsBehind() || !context.registered) {
+        if (context.diskIsBehind() || !context.isRegistered()) {
             return;
         }
         for (Replica replica : waitingSinceBefore(older)) {

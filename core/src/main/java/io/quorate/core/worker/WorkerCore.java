@@ -101,7 +101,7 @@ public final class WorkerCore {
 
     /** Supplies what the leaders need for Redis commands. */
     public void attach(RedisEnvironment environment) {
-        context.redis = environment;
+        context.attach(environment);
     }
 
     /** Installs a newer partition map; an older one is ignored. */
@@ -128,7 +128,7 @@ public final class WorkerCore {
     /** A controller has registered this incarnation, so the disk is not stale. */
     public void registered(Now now) {
         context.at(now);
-        context.registered = true;
+        context.markRegistered();
         replication.registered();
     }
 
@@ -426,7 +426,7 @@ public final class WorkerCore {
      * heartbeats are sent separately, so only the worker knows which report followed the drop.
      */
     public boolean fullReportDue() {
-        return context.fullReportDue;
+        return context.reports.isFullReportDue();
     }
 
     /** Returns the number of client requests received, directly or forwarded. */

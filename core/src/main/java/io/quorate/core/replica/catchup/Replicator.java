@@ -137,10 +137,10 @@ public final class Replicator implements LeaderComponent {
         if (progress.mode == Progress.Mode.PROBE) {
             progress.mode = Progress.Mode.REPLICATE;
             progress.next = progress.match + 1;
-            context.changed.set(replica.partition);
+            context.reports.changed(replica.partition);
         }
         if (progress.learner) {
-            context.changed.set(replica.partition);
+            context.reports.changed(replica.partition);
         }
         sendNew(progress);
     }
@@ -151,9 +151,9 @@ public final class Replicator implements LeaderComponent {
         boolean complete =
                 index > progress.match && index >= replica.log().last().index();
         if (first) {
-            context.changed.set(replica.partition);
+            context.reports.changed(replica.partition);
         } else if (complete) {
-            context.progressed.set(replica.partition);
+            context.reports.progressed(replica.partition);
         }
     }
 
@@ -207,7 +207,7 @@ public final class Replicator implements LeaderComponent {
             SnapshotSender sender = progress.snapshot;
             if (sender != null && sender.transfer() == transfer) {
                 sender.chunkRead(chunk, last, estimatedBytes);
-                context.changed.set(replica.partition);
+                context.reports.changed(replica.partition);
             }
         }
     }

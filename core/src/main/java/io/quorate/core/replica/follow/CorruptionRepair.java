@@ -32,7 +32,7 @@ public final class CorruptionRepair {
         if (!replica.isDamaged()) {
             replica.damaged();
             notBeforeNanos = context.nanos();
-            context.changed.set(replica.partition);
+            context.reports.changed(replica.partition);
             context.emit(new Effect.ReportNow());
             poll();
         }

@@ -65,7 +65,7 @@ public final class Follower {
     void follow(Member leaderOfTerm) {
         if (!leaderOfTerm.equals(leader)) {
             leader = leaderOfTerm;
-            context.changed.set(replica.partition);
+            context.reports.changed(replica.partition);
         }
     }
 

@@ -40,7 +40,7 @@ public final class BackupStream {
      * target may be missing, as far back as memory has them.
      */
     void emitApplied() {
-        Map<Integer, LogPosition> backedUp = context.backedUp;
+        Map<Integer, LogPosition> backedUp = context.backedUp();
         if (backedUp == null) {
             return;
         }

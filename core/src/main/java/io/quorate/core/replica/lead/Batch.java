@@ -84,7 +84,7 @@ final class Batch {
             entry.changes().forEach(change -> tail.add(entry.index(), change));
             mayHavePages |= entry.changes().stream().anyMatch(Change.PutPage.class::isInstance);
         }
-        mayHavePages |= replica.table().hasAppliedPages() || context.redis.storesPages(replica.partition);
+        mayHavePages |= replica.table().hasAppliedPages() || context.redis().storesPages(replica.partition);
     }
 
     /** Sets the listener for changes. It must not change the batch. */

@@ -150,7 +150,7 @@ public final class Leader {
 
     public void updateLearners(List<Member> wanted) {
         term.updateLearners(wanted).forEach(replicator::release);
-        context.changed.set(replica.partition);
+        context.reports.changed(replica.partition);
         context.wakeBy(context.nanos());
     }
 
@@ -295,7 +295,7 @@ public final class Leader {
     private void establishIfReady() {
         if (!established && context.rules.serves(replica.commitIndex(), barrier)) {
             established = true;
-            context.changed.set(replica.partition);
+            context.reports.changed(replica.partition);
             context.emit(new Effect.ReportNow());
         }
         if (established && !isServing && replica.transactions().load()) {

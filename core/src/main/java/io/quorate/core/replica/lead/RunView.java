@@ -147,7 +147,7 @@ final class RunView implements PartitionView {
     @Override
     public int randomSeed() {
         if (usedSeeds == seeds.size()) {
-            seeds.add(context.redis.randomSeed());
+            seeds.add(context.redis().randomSeed());
         }
         return seeds.get(usedSeeds++);
     }
@@ -219,7 +219,7 @@ final class RunView implements PartitionView {
         }
         Optional<RedisEnvironment.Stored> now = loads.isInFlight(at.space(), at.key())
                 ? Optional.empty()
-                : context.redis.readNow(replica.partition, at.space(), at.key());
+                : context.redis().readNow(replica.partition, at.space(), at.key());
         if (now.isEmpty()) {
             misses.add(at);
         }

@@ -217,7 +217,7 @@ final class Runs {
         }
         Map<Bytes, ScriptEngine.Program> programs = request.scripts().isEmpty() ? Map.of() : new TreeMap<>();
         for (RunRequest.Script script : request.scripts()) {
-            Optional<ScriptEngine.Program> program = context.redis.program(script);
+            Optional<ScriptEngine.Program> program = context.redis().program(script);
             if (program.isEmpty() && script.source().isEmpty()) {
                 send(origin, new RunOutcome.ScriptMissing());
                 return Optional.empty();
@@ -238,13 +238,14 @@ final class Runs {
 
     private Interpreter.Scope scope(
             Origin origin, Map<Bytes, ScriptEngine.Program> programs, Predicate<Bytes> isInPartition) {
-        return new Interpreter.Scope(origin.user(), context.redis.permissions(origin.user()), programs, isInPartition);
+        return new Interpreter.Scope(
+                origin.user(), context.redis().permissions(origin.user()), programs, isInPartition);
     }
 
     private Keyspace keyspace(RunRequest request, KeyspaceEvents events, RunView view) {
         long nowMillis = batch.evaluation().wallMillis();
         return new Keyspace(
-                new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis),
+                new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis()),
                 view);
     }
 
@@ -345,7 +346,7 @@ final class Runs {
         boolean isSpent = keyspace.budget().isSpent();
         if ((isSpent && run.exceededRounds >= (hasMissedPage ? MAX_PAGE_ROUNDS : 1))
                 || (keyspace.budget().isExceeded() && !run.view.hasMisses())) {
-            context.redis.budgetExceeded();
+            context.redis().budgetExceeded();
             log.add(keyspace.budget().failure());
         } else if (run.view.hasMisses()) {
             run.exceededRounds += isSpent ? 1 : 0;

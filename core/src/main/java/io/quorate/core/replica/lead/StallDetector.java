@@ -23,7 +23,7 @@ final class StallDetector implements LeaderComponent {
         this.lease = lease;
         this.waitingSinceNanos = context.nanos();
         this.lastFlushedIndex = replica.log().last().index();
-        context.waiting.set(replica.partition);
+        context.reports.awaitsQuorum(replica.partition, true);
     }
 
     private boolean writesWait() {
@@ -36,7 +36,7 @@ final class StallDetector implements LeaderComponent {
         if (wasIdle && writesWait()) {
             waitingSinceNanos = context.nanos();
             context.wakeBy(waitingSinceNanos + context.settings.stallNanos());
-            context.waiting.set(replica.partition);
+            context.reports.awaitsQuorum(replica.partition, true);
         }
     }
 

@@ -54,8 +54,7 @@ final class Transaction {
         /** Null for a read without locks. */
         final @Nullable TransactionId id;
 
-        @Nullable
-        Claim reservation;
+        @Nullable Claim reservation;
 
         int pending;
         boolean isReady;
@@ -157,7 +156,9 @@ final class Transaction {
     }
 
     private Attempt next(@Nullable TransactionId id) {
-        context.transactions.conflicts += attempts++ > 0 ? 1 : 0;
+        if (attempts++ > 0) {
+            context.transactions.countConflict();
+        }
         Attempt attempt = new Attempt(ownPartition, id);
         current = attempt;
         return attempt;
@@ -169,11 +170,11 @@ final class Transaction {
         for (int partition : partitions) {
             List<KeyUse> uses = plan.uses(partition);
             var request = new TransactionRequest.Read(uses, maxReadBytes / partitions.size());
-            Revision horizon = context.horizons.getOrDefault(partition, Revision.NONE);
+            Revision horizon = context.horizon(partition);
             call(attempt, partition, request, deadlineNanos, records -> {
                 attempt.remote.add(partition, uses, records);
                 first.put(partition, records);
-                context.horizons.put(partition, records.revision());
+                context.horizon(partition, records.revision());
                 attempt.hasRecentVersion |= !records.predates(horizon);
                 if (first.size() < partitions.size()) {
                     return;
@@ -340,7 +341,7 @@ final class Transaction {
 
     private void fail(Outcome.NotApplied reason) {
         stop(false);
-        context.transactions.aborted++;
+        context.transactions.countAborted();
         onFailure.accept(reason);
     }
 
@@ -355,7 +356,9 @@ final class Transaction {
 
     /** Ends the transaction, once the request has been logged or answered. */
     void end() {
-        context.transactions.completed += isReady() ? 1 : 0;
+        if (isReady()) {
+            context.transactions.countCompleted();
+        }
         stop(!leader.term().hasEnded());
     }
 

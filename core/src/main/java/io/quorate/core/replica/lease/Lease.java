@@ -58,7 +58,7 @@ public final class Lease implements LeaderComponent {
             response.respond().run();
         } else {
             waiting.addLast(new Waiting(response, context.nanos()));
-            context.waiting.set(replica.partition);
+            context.reports.awaitsQuorum(replica.partition, true);
             request();
             context.wakeBy(context.nanos() + context.settings.resendNanos());
         }

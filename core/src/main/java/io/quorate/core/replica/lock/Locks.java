@@ -117,7 +117,7 @@ public final class Locks implements LeaderComponent {
         if (waiting.size() >= MAX_WAITING) {
             reject.accept("too many requests are waiting for locked keys in partition " + partition);
         } else {
-            context.transactions.conflicts++;
+            context.transactions.countConflict();
             enqueue(new Waiter(claim, deadlineNanos, resume, reject));
         }
     }

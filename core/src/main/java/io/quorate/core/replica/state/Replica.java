@@ -198,7 +198,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
             messages.applied(entry, context.nanos());
             orphans.applied(entry);
             role.applied(entry);
-            context.progressed.set(partition);
+            context.reports.progressed(partition);
         }
     }
 
@@ -270,7 +270,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         }
         orphans.skippedThrough(meta.applied().index());
         committed(meta.applied().index());
-        context.changed.set(partition);
+        context.reports.changed(partition);
     }
 
     /** Cancels the replica's requests and store work, because it is being dropped. */

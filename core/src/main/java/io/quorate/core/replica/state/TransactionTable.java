@@ -87,7 +87,7 @@ public final class TransactionTable {
                 case Lookup.Found(Record record) -> loaded(number, Optional.of(record));
                 case Lookup.Absent _ -> loaded(number, Optional.empty());
                 case Lookup.NotInMemory _ ->
-                    context.redis
+                    context.redis()
                             .readNow(replica.partition, Space.IDEMPOTENCY, id)
                             .ifPresentOrElse(stored -> loaded(number, stored.record()), () -> loadLater(number, id));
             }

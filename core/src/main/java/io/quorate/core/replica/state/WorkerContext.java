@@ -74,34 +74,16 @@ public final class WorkerContext {
 
     public final LeaderCalls calls = new LeaderCalls();
     public final TransactionCounts transactions = new TransactionCounts();
-
-    /** The horizon of each partition in the last read of a transaction on this worker. */
-    public final Map<Integer, Revision> horizons = new LinkedHashMap<>();
-
-    public RedisEnvironment redis = RedisEnvironment.NONE;
+    public final PendingReports reports = new PendingReports();
 
     /** A shared scratch buffer for encoding. */
     final ByteWriter writer = new ByteWriter();
 
-    /** Partitions to report with the next heartbeat. */
-    public final BitSet changed = new BitSet();
-    /** Partitions whose log merely advanced; reported less often. */
-    public final BitSet progressed = new BitSet();
-    /** Partitions whose leader may be waiting for its quorum. Cleared lazily. */
-    public final BitSet waiting = new BitSet();
-    /** Whether a replica was deleted since the last full report. */
-    public boolean fullReportDue;
-
-    /**
-     * Whether a controller has registered this incarnation. Until then the disk may be stale, so the worker ignores
-     * directives, replies to no leader and appends nothing to its log.
-     */
-    public boolean registered;
-
-    /** The position up to which the backup covers each partition; null while no backup runs. */
-    public @Nullable Map<Integer, LogPosition> backedUp;
-
     private Optional<Partitioning> partitioning = Optional.empty();
+    private final Map<Integer, Revision> horizons = new LinkedHashMap<>();
+    private RedisEnvironment redis = RedisEnvironment.NONE;
+    private boolean isRegistered;
+    private @Nullable Map<Integer, LogPosition> backedUp;
     private RoundId round = RoundId.NONE;
     private List<Effect> effects = new ArrayList<>();
     private BitSet touched = new BitSet();
@@ -189,6 +171,44 @@ public final class WorkerContext {
 
     public void partitioning(Partitioning ofCluster) {
         partitioning = Optional.of(ofCluster);
+    }
+
+    public RedisEnvironment redis() {
+        return redis;
+    }
+
+    public void attach(RedisEnvironment environment) {
+        redis = environment;
+    }
+
+    /**
+     * Whether a controller has registered this incarnation. Until then the disk may be stale, so the worker ignores
+     * directives, replies to no leader and appends nothing to its log.
+     */
+    public boolean isRegistered() {
+        return isRegistered;
+    }
+
+    public void markRegistered() {
+        isRegistered = true;
+    }
+
+    /** The position up to which the backup covers each partition; null while no backup runs. */
+    public @Nullable Map<Integer, LogPosition> backedUp() {
+        return backedUp;
+    }
+
+    public void backedUp(@Nullable Map<Integer, LogPosition> covered) {
+        backedUp = covered;
+    }
+
+    /** The partition's horizon in the last read of a transaction on this worker. */
+    public Revision horizon(int partition) {
+        return horizons.getOrDefault(partition, Revision.NONE);
+    }
+
+    public void horizon(int partition, Revision reported) {
+        horizons.put(partition, reported);
     }
 
     /** The latest backup round that this worker has heard of. */
