@@ -16,7 +16,7 @@ public final class FileFailure {
                 switch (failure) {
                     case CharacterCodingException _ -> "it is not UTF-8 or UTF-16; save it as UTF-8";
                     case EOFException _ -> "the file is truncated; copy or download it again";
-                    case ZipException _ -> "the gzip data is damaged (" + message + "); copy or download it again";
+                    case ZipException _ -> "the gzip data is corrupted (" + message + "); copy or download it again";
                     case IOException plain
                     when plain.getClass() == IOException.class -> message.replaceFirst("\\.$", "");
                     default -> failure.getClass().getSimpleName().replace("Exception", "") + " (" + message + ")";

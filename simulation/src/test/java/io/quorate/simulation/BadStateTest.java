@@ -19,10 +19,10 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.SessionStateCodecV1;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.DurabilityCheck;
@@ -277,28 +277,28 @@ class BadStateTest {
     @Test
     void aSequenceNumberExecutedTwiceIsDetected() {
         CommittedLog log = new CommittedLog(0);
-        Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
+        Bytes id = SystemKeys.ofSession(new Revision(1, 1));
         IdempotencyRecord outcome =
                 new IdempotencyRecord(0, IdempotencyRecord.Status.APPLIED, new Revision(1, 2), false, Optional.empty());
         SessionState committed = SessionState.NEW.with(1, outcome);
         log.applied(entry(1, new Change.RecordOutcome(id, session(1, SessionState.NEW))), "w1");
-        log.applied(entry(2, new Change.RenewSession(id, session(2, committed))), "w1");
-        log.applied(entry(3, new Change.RenewSession(id, session(3, committed.from(2)))), "w1");
+        log.applied(entry(2, new Change.PutSystem(id, session(2, committed))), "w1");
+        log.applied(entry(3, new Change.PutSystem(id, session(3, committed.from(2)))), "w1");
 
         assertViolates(
                 Invariant.REPEATED_IS_DONE_ONCE,
-                () -> log.applied(entry(4, new Change.RenewSession(id, session(4, committed))), "w1"));
+                () -> log.applied(entry(4, new Change.PutSystem(id, session(4, committed))), "w1"));
     }
 
     @Test
     void aWriteInAnExpiredSessionIsDetected() {
         CommittedLog log = new CommittedLog(0);
-        Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
+        Bytes id = SystemKeys.ofSession(new Revision(1, 1));
         log.applied(entry(1, new Change.RecordOutcome(id, session(0, SessionState.NEW))), "w1");
 
         assertViolates(
                 Invariant.REPEATED_IS_DONE_ONCE,
-                () -> log.applied(entry(2, new Change.RenewSession(id, session(2, SessionState.NEW))), "w1"));
+                () -> log.applied(entry(2, new Change.PutSystem(id, session(2, SessionState.NEW))), "w1"));
     }
 
     @Test

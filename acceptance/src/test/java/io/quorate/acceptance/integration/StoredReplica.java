@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.StoredCollection;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.wire.KeyRecordsV1;
@@ -55,8 +55,8 @@ record StoredReplica(ReplicaMeta meta, List<KeyRecord> records) {
 
     /** Counts the intents and decisions. */
     long openTransactions() {
-        return in(Space.IDEMPOTENCY).entrySet().stream()
-                .filter(each -> IdempotencyIds.isTransactionId(each.getKey()))
+        return in(Space.SYSTEM).entrySet().stream()
+                .filter(each -> SystemKeys.isTransactionId(each.getKey()))
                 .filter(each -> !each.getValue().value().bytes().isEmpty())
                 .count();
     }

@@ -95,7 +95,7 @@ public final class PemFile {
                         decode(block.der(), block.label().startsWith("TRUSTED"));
                 if (decoded.isEmpty()) {
                     throw new CertificateException(
-                            "contains a damaged or incomplete certificate (number " + (found.size() + 1) + ")");
+                            "contains a corrupted or incomplete certificate (number " + (found.size() + 1) + ")");
                 }
                 found.addAll(decoded);
             }

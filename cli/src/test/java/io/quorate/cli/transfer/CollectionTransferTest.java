@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Exports and imports collections while they change, files are damaged and responses are lost. */
+/** Exports and imports collections while they change, files are corrupted and responses are lost. */
 @SuppressWarnings("NullAway.Init")
 class CollectionTransferTest {
     @TempDir

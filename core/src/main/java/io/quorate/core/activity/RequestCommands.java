@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.command.LeaderCommands;
 import java.util.List;
 
@@ -16,7 +16,7 @@ final class RequestCommands {
         return switch (request) {
             case ClientRequest.Read _ -> 1;
             case ClientRequest.Write(WriteRequest write) -> write.commands().size();
-            case ClientRequest.Run(RunRequest run) -> run.units().size();
+            case ClientRequest.Redis(RedisBatch batch) -> batch.atomicCommands().size();
             case ClientRequest.Scan _,
                     ClientRequest.Watch _,
                     ClientRequest.Feed _,
@@ -31,8 +31,8 @@ final class RequestCommands {
             case ClientRequest.Read(ReadRequest read) -> List.of(read.key());
             case ClientRequest.Write(WriteRequest write) ->
                 List.of(write.commands().get(index).key());
-            case ClientRequest.Run(RunRequest run) ->
-                LeaderCommands.storedKeys(run.units().get(index), run.database());
+            case ClientRequest.Redis(RedisBatch batch) ->
+                LeaderCommands.storedKeys(batch.atomicCommands().get(index), batch.database());
             case ClientRequest.Scan _,
                     ClientRequest.Watch _,
                     ClientRequest.Feed _,
@@ -43,10 +43,10 @@ final class RequestCommands {
 
     /** Returns the name of the first Redis command, or else {@code read} or {@code write}. */
     static String name(ClientRequest request) {
-        if (request instanceof ClientRequest.Run(RunRequest run)) {
-            return run.units().getFirst().isTransaction()
+        if (request instanceof ClientRequest.Redis(RedisBatch batch)) {
+            return batch.atomicCommands().getFirst().isTransaction()
                     ? "EXEC"
-                    : run.command().keyword(0);
+                    : batch.command().keyword(0);
         }
         return request instanceof ClientRequest.Read ? "read" : "write";
     }

@@ -33,8 +33,8 @@ final class AdminRequests {
     private final Drains drains;
     private final Salvage salvage;
 
-    /** One slot for each type of record that {@link #enqueue} has received. */
-    private final Map<Class<?>, RequestSlot> slots = new LinkedHashMap<>();
+    /** One pending change for each type of record that {@link #enqueue} has received. */
+    private final Map<Class<?>, PendingChange> pending = new LinkedHashMap<>();
 
     AdminRequests(ClusterState state, SettingRequests settings, Upgrades upgrades, Drains drains, Salvage salvage) {
         this.state = state;
@@ -65,7 +65,7 @@ final class AdminRequests {
             Optional<String> problem,
             BooleanSupplier isApplied,
             Consumer<ControllerEffect> effects) {
-        slots.computeIfAbsent(record.getClass(), _ -> new RequestSlot())
+        pending.computeIfAbsent(record.getClass(), _ -> new PendingChange())
                 .add(id, record, upgrades.levelProblem(record.level()).or(() -> problem), isApplied, effects);
     }
 
@@ -89,21 +89,21 @@ final class AdminRequests {
 
     /** Adds the queued records to the batch. */
     void propose(MetadataBatch batch) {
-        slots.values().forEach(slot -> slot.propose(batch));
+        pending.values().forEach(change -> change.propose(batch));
     }
 
     void proposalCompleted(boolean committed, Consumer<ControllerEffect> effects) {
         settings.proposalCompleted(committed, effects);
-        allSlots().forEach(slot -> slot.proposalCompleted(effects));
+        allPending().forEach(change -> change.proposalCompleted(effects));
     }
 
     void deactivate(Consumer<ControllerEffect> effects) {
         settings.deactivate(effects);
-        allSlots().forEach(slot -> slot.reply(effects));
+        allPending().forEach(change -> change.reply(effects));
     }
 
-    private Stream<RequestSlot> allSlots() {
+    private Stream<PendingChange> allPending() {
         return Stream.concat(
-                Stream.of(upgrades.request(), drains.request(), salvage.request()), slots.values().stream());
+                Stream.of(upgrades.request(), drains.request(), salvage.request()), pending.values().stream());
     }
 }

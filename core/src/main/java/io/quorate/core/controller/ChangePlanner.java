@@ -92,8 +92,9 @@ final class ChangePlanner {
                         - (int) target.members().stream()
                                 .filter(member -> !workers.lost(member) && !workers.drained(member))
                                 .count());
-        ChangePlan.Writes writes = recoverable ? writes(current, target) : ChangePlan.Writes.WAIT_FOR_RETURN;
-        if (target.equals(current) && missing == 0 && writes == ChangePlan.Writes.GO_ON) {
+        ChangePlan.WriteEvaluator writes =
+                recoverable ? writes(current, target) : ChangePlan.WriteEvaluator.WAIT_FOR_RETURN;
+        if (target.equals(current) && missing == 0 && writes == ChangePlan.WriteEvaluator.GO_ON) {
             return Optional.empty();
         }
         return Optional.of(new ChangePlan.Step(
@@ -132,11 +133,13 @@ final class ChangePlanner {
                 Optional.empty());
     }
 
-    private ChangePlan.Writes writes(Configuration current, Configuration target) {
+    private ChangePlan.WriteEvaluator writes(Configuration current, Configuration target) {
         if (workers.canCommit(current)) {
-            return ChangePlan.Writes.GO_ON;
+            return ChangePlan.WriteEvaluator.GO_ON;
         }
-        return workers.canCommit(target) ? ChangePlan.Writes.WAIT_FOR_COPY : ChangePlan.Writes.WAIT_FOR_WORKERS;
+        return workers.canCommit(target)
+                ? ChangePlan.WriteEvaluator.WAIT_FOR_COPY
+                : ChangePlan.WriteEvaluator.WAIT_FOR_WORKERS;
     }
 
     private static long bytesLeft(PartitionState partition, PartitionTracker tracker, Member newMember) {

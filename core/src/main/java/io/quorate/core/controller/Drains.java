@@ -20,7 +20,7 @@ final class Drains {
     private final ClusterState state;
     private final Workers workers;
     private final Upgrades upgrades;
-    private final RequestSlot request = new RequestSlot();
+    private final PendingChange request = new PendingChange();
 
     Drains(ClusterState state, Workers workers, Upgrades upgrades) {
         this.upgrades = upgrades;
@@ -95,7 +95,7 @@ final class Drains {
         }
     }
 
-    RequestSlot request() {
+    PendingChange request() {
         return request;
     }
 }

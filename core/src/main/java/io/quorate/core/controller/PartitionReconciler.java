@@ -167,7 +167,7 @@ final class PartitionReconciler {
                 && partition.move().isEmpty()
                 && partition
                         .leader()
-                        .filter(leader -> workers.healthy(leader) && !tracker.isDamaged(leader))
+                        .filter(leader -> workers.healthy(leader) && !tracker.isCorrupted(leader))
                         .isPresent();
     }
 

@@ -106,7 +106,7 @@ final class PartitionViews {
             return new Condition("moving", moving(partition.learners()));
         }
         return noQuorum(partition)
-                .or(() -> damage(partition, tracker))
+                .or(() -> corrupt(partition, tracker))
                 .or(() -> underReplication(partition, replicas, target))
                 .map(detail -> new Condition("under-replicated", detail))
                 .orElse(new Condition("healthy", ""));
@@ -147,15 +147,15 @@ final class PartitionViews {
                 : Optional.of("no quorum for reads and writes: " + unreachable(missing));
     }
 
-    private static Optional<String> damage(PartitionState partition, Optional<PartitionTracker> tracker) {
-        String damaged = partition.configuration().members().stream()
+    private static Optional<String> corrupt(PartitionState partition, Optional<PartitionTracker> tracker) {
+        String corrupted = partition.configuration().members().stream()
                 .filter(member ->
-                        tracker.filter(found -> found.isDamaged(member)).isPresent())
+                        tracker.filter(found -> found.isCorrupted(member)).isPresent())
                 .map(Member::worker)
                 .collect(Collectors.joining(", "));
-        return damaged.isEmpty()
+        return corrupted.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the replica on " + damaged + " is partly unreadable and is being replaced");
+                : Optional.of("the replica on " + corrupted + " is partly unreadable and is being replaced");
     }
 
     private Optional<String> underReplication(PartitionState partition, List<ReplicaView> replicas, int target) {

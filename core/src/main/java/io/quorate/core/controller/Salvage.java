@@ -42,7 +42,7 @@ final class Salvage {
     private final Upgrades upgrades;
     private final StaleDisks staleDisks;
     private final long reportDeadlineNanos;
-    private final RequestSlot request = new RequestSlot();
+    private final PendingChange request = new PendingChange();
 
     /** When the state was last found to be missing committed changes, by a recovery or by {@link #rollbackDetected}. */
     private OptionalLong recoveredMillis;
@@ -253,7 +253,7 @@ final class Salvage {
         request.propose(batch);
     }
 
-    RequestSlot request() {
+    PendingChange request() {
         return request;
     }
 

@@ -54,7 +54,7 @@ final class SettingRequests {
     /** Replies to the proposed request. */
     void proposalCompleted(boolean committed, Consumer<ControllerEffect> effects) {
         proposed.ifPresent(request -> effects.accept(new ControllerEffect.AdminReply(
-                request.requestId, committed ? Optional.empty() : Optional.of(RequestSlot.UNKNOWN_OUTCOME))));
+                request.requestId, committed ? Optional.empty() : Optional.of(PendingChange.UNKNOWN_OUTCOME))));
         proposed = Optional.empty();
     }
 

@@ -136,7 +136,7 @@ final class SurvivingReplicas {
                         .map(member -> new SalvagePlan.Survivor(
                                 member.worker(),
                                 Objects.requireNonNull(held.get(member)).last(),
-                                tracker.isDamaged(member)))
+                                tracker.isCorrupted(member)))
                         .filter(survivor -> survivor.last().index() > 0)
                         .toList());
     }

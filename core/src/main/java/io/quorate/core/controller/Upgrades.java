@@ -27,7 +27,7 @@ final class Upgrades {
     private final Workers workers;
     private final SortedMap<String, Software> controllers;
     private final ControllerRules rules;
-    private final RequestSlot request = new RequestSlot();
+    private final PendingChange request = new PendingChange();
 
     /** @param controllers a live view of each controller's release; empty before the first probe */
     Upgrades(ClusterState state, Workers workers, SortedMap<String, Software> controllers, ControllerRules rules) {
@@ -67,7 +67,7 @@ final class Upgrades {
                 .toList();
     }
 
-    RequestSlot request() {
+    PendingChange request() {
         return request;
     }
 

@@ -15,7 +15,7 @@ public sealed interface Change {
             case PutPage _,
                     DeletePage _,
                     RecordOutcome _,
-                    RenewSession _,
+                    PutSystem _,
                     Publish _,
                     Clear _,
                     Time _,
@@ -61,17 +61,18 @@ public sealed interface Change {
     /**
      * Stores the outcome of an idempotent write so that retries return it, or opens a session.
      *
-     * @param id one of the {@link IdempotencyIds}; must not exist yet
+     * @param id one of the {@link SystemKeys}; must not exist yet
      * @param record holds the outcome or the session state, and expires at the end of the retention period
      */
     record RecordOutcome(Bytes id, Record record) implements Change {}
 
     /**
-     * Updates an existing session after a write, or stores a record of a Redis gateway's slot or of a transaction.
+     * Stores a record of {@link Space#SYSTEM} that adds nothing to the count of idempotency keys and sessions: an existing
+     * session, a retry record, a row of the transaction table or the notification setting.
      *
-     * @param record holds the state, and expires when the session or slot times out
+     * @param record holds the state, and expires when it is no longer needed
      */
-    record RenewSession(Bytes id, Record record) implements Change {}
+    record PutSystem(Bytes id, Record record) implements Change {}
 
     /** Delivers a message to subscribers once the entry is committed. It changes no state. From feature level 4. */
     record Publish(Publication publication) implements Change {}

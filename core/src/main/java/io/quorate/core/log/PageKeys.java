@@ -27,7 +27,10 @@ public final class PageKeys {
         return key(databasePrefix, ID, open.term(), open.index(), serial);
     }
 
-    /** Returns an ID that differs from all with another qualifier, or with none. A transaction uses its home partition. */
+    /**
+     * Returns an ID that differs from all with another qualifier, or with none. A transaction uses its coordinating
+     * partition.
+     */
     public static Bytes qualified(Bytes id, int qualifier) {
         return key(Bytes.copyOf(id.toArray(), 0, id.length() - 1), ID, qualifier + 1L);
     }

@@ -4,8 +4,8 @@ package io.quorate.core.log;
 public enum Space {
     /** The records that clients store. */
     KEYS(1),
-    /** Idempotency records and sessions; see {@link IdempotencyIds}. */
-    IDEMPOTENCY(2),
+    /** Quorate's own records: outcomes for retries, sessions, intents, decisions and a setting; see {@link SystemKeys}. */
+    SYSTEM(2),
     /** The pages of Redis collections, from feature level 4; see {@link PageKeys}. */
     PAGES(3);
 
@@ -17,7 +17,7 @@ public enum Space {
 
     /** Whether the space holds clients' data, which a clear removes and a backup restores. */
     public boolean isClientData() {
-        return this != IDEMPOTENCY;
+        return this != SYSTEM;
     }
 
     /** Returns the stored code, 1 to 127. Codes never change, and ascend in declaration order. */

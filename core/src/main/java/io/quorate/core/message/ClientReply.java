@@ -6,7 +6,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionReply;
 import java.util.List;
 
@@ -16,7 +16,7 @@ public sealed interface ClientReply {
 
     record Read(ReadOutcome outcome) implements ClientReply {}
 
-    record Executed(RunOutcome outcome) implements ClientReply {}
+    record Executed(RedisOutcome outcome) implements ClientReply {}
 
     record Scanned(ScanOutcome outcome) implements ClientReply {}
 

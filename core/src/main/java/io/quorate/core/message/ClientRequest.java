@@ -13,8 +13,8 @@ import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.backup.RoundId;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
@@ -85,7 +85,10 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** Gateway → leader, from feature level 4: a write with keys in several partitions. Only release 0.3.0 uses their number. */
+    /**
+     * Gateway → leader, from feature level 4: a write with keys in several partitions. Only release 0.3.0 uses their
+     * number.
+     */
     record Transact(WriteRequest request, int partitions) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
@@ -160,7 +163,7 @@ public sealed interface ClientRequest {
     }
 
     /** Redis commands, from feature level 4. The leader checks the permissions for each key when a command uses it. */
-    record Run(RunRequest request) implements ClientRequest {
+    record Redis(RedisBatch request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
             return request.partition();
@@ -173,15 +176,15 @@ public sealed interface ClientRequest {
 
         @Override
         public String describe() {
-            return request.units().stream()
-                    .flatMap(unit -> LeaderCommands.storedKeys(unit, request.database()).stream())
+            return request.atomicCommands().stream()
+                    .flatMap(atomicCommand -> LeaderCommands.storedKeys(atomicCommand, request.database()).stream())
                     .map(ClientRequest::text)
                     .collect(Collectors.joining(", ", request.writes() ? "write " : "read ", ""));
         }
 
         @Override
         public ClientReply rejected(Problem problem, String detail) {
-            return new ClientReply.Executed(new RunOutcome.NotServed(problem, detail));
+            return new ClientReply.Executed(new RedisOutcome.NotServed(problem, detail));
         }
     }
 

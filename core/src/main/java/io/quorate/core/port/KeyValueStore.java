@@ -13,7 +13,7 @@ import java.util.Optional;
  * The storage engine that holds the applied state of a worker's replicas, below their memtables.
  *
  * <p>All methods may block and are called on pool threads. Writes to one partition are serialized; reads, scans and
- * snapshots may run concurrently. Corrupt data is never treated as absent: the method throws {@link DamagedException}.
+ * snapshots may run concurrently. Corrupt data is never treated as absent: the method throws {@link CorruptionException}.
  * A failed disk write throws {@link java.io.UncheckedIOException}.
  */
 public interface KeyValueStore extends AutoCloseable {

@@ -13,8 +13,8 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -38,7 +38,7 @@ public interface WorkerService {
     void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback);
 
     /** Runs Redis commands at the partition's leader, retrying them until the timeout. */
-    void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback);
+    void run(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback);
 
     /** A blocking command that has no outcome yet. */
     interface BlockedCommand {
@@ -47,7 +47,7 @@ public interface WorkerService {
     }
 
     /** Like {@link #run} for one blocking command, which waits until its own timeout. */
-    default BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+    default BlockedCommand block(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
         run(request, timeoutMillis, callback);
         return _ -> {};
     }

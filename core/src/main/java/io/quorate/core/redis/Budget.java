@@ -4,33 +4,33 @@ import io.quorate.core.collection.CollectionType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits of one command, transaction or script. Once a limit is exceeded, the unit stops and all its changes are
+ * The limits of one command, transaction or script. Once a limit is exceeded, the atomic command stops and all its changes are
  * discarded. Work is counted, not timed, so that a script has the same result on every machine and in the simulation.
  */
 public final class Budget {
 
-    /** The work of a unit's scripts. One unit of work is about the cost of one Lua instruction. */
+    /** The work of an atomic command's scripts. One unit of work is about the cost of one Lua instruction. */
     public static final long MAX_WORK = 3_000_000;
 
-    /** The distinct keys that a unit reads or changes. */
+    /** The distinct keys that an atomic command reads or changes. */
     public static final int MAX_KEYS = 16_384;
 
-    /** The values that a unit reads, and the size of its reply. */
+    /** The values that an atomic command reads, and the size of its reply. */
     public static final long MAX_READ_BYTES = 16L << 20;
 
-    /** The values and pages that a unit's commands look at, counted each time. */
+    /** The values and pages that an atomic command's commands look at, counted each time. */
     public static final long MAX_TOUCHED_BYTES = 96_000_000;
 
-    /** The large elements that a unit copies in order to find or change them, counted each time. */
+    /** The large elements that an atomic command copies in order to find or change them, counted each time. */
     static final long MAX_COPIED_BYTES = 128L << 20;
 
-    /** The elements of collections that a unit's commands return or combine. */
+    /** The elements of collections that an atomic command's commands return or combine. */
     public static final int MAX_ELEMENTS = 250_000;
 
-    /** The fields and values of the stream entries that a unit returns. More would not fit into a reply. */
+    /** The fields and values of the stream entries that an atomic command returns. More would not fit into a reply. */
     private static final int MAX_FIELDS = 2_000_000;
 
-    /** The changes and messages of a unit, which must fit into one log entry together with its reply. */
+    /** The changes and messages of an atomic command, which must fit into one log entry together with its reply. */
     public static final long MAX_CHANGED_BYTES = 5L << 19;
 
     /** What each change or message counts in addition to its bytes. */
@@ -80,13 +80,13 @@ public final class Budget {
                 + (changesPages ? ": change fewer elements at a time, or use DEL" : ""));
     }
 
-    /** Stops the unit. The first reason is reported. */
+    /** Stops the atomic command. The first reason is reported. */
     public void exceed(String reason) {
         isSpent |= exceeded == null;
         stop("ERR " + reason);
     }
 
-    /** Stops the unit at a command that only Redis accepts. The first error is reported. */
+    /** Stops the atomic command at a command that only Redis accepts. The first error is reported. */
     public void stop(String error) {
         if (exceeded == null) {
             exceeded = error;
@@ -97,7 +97,7 @@ public final class Budget {
         return exceeded != null;
     }
 
-    /** Whether the unit was stopped by {@link #exceed}, so that running it again may be expensive. */
+    /** Whether the atomic command was stopped by {@link #exceed}, so that running it again may be expensive. */
     public boolean isSpent() {
         return isSpent;
     }
@@ -106,7 +106,7 @@ public final class Budget {
         return work;
     }
 
-    /** The reply of a unit that was stopped. */
+    /** The reply of an atomic command that was stopped. */
     public Reply.ErrorReply failure() {
         return new Reply.ErrorReply(exceeded + "; nothing was changed");
     }

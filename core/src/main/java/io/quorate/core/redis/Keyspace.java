@@ -25,15 +25,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One database as a {@link Unit} sees it: the keys of a partition, overlaid with the unit's own changes. Keys are read
- * on first use, so a command that only overwrites a key never reads it. Nothing takes effect until the caller commits the
- * {@link #usedKeys} and {@link #publications}.
+ * One database as an {@link AtomicCommand} sees it: the keys of a partition, overlaid with the atomic command's own
+ * changes. Keys are read on first use, so a command that only overwrites a key never reads it. Nothing takes effect
+ * until the caller commits the {@link #usedKeys} and {@link #publications}.
  *
  * <p>Commands use their client's keys, without the prefix of the database, and Unix times.
  */
 public final class Keyspace {
 
-    /** What the units of a request have in common. */
+    /** What the atomic commands of a request have in common. */
     public record Context(
             int database, long nowMillis, int maxValueBytes, KeyspaceEvents events, RedisEnvironment environment) {}
 
@@ -46,7 +46,7 @@ public final class Keyspace {
         public static final Page EMPTY = new Page(List.of(), Optional.empty());
     }
 
-    /** The pages that a unit lists. Each may have to be loaded, after which the unit runs again. */
+    /** The pages that an atomic command lists. Each may have to be loaded, after which the atomic command runs again. */
     public static final int MAX_PAGES = 64;
 
     private final Context context;
@@ -192,7 +192,7 @@ public final class Keyspace {
         return used.lifetime.expiresMillis(nowMillis(), used.before);
     }
 
-    /** Returns the revision that a stored key had before this unit, or {@link Revision#NONE}. */
+    /** Returns the revision that a stored key had before this atomic command, or {@link Revision#NONE}. */
     public Revision revision(Bytes storedKey) {
         hasRevealedRevision = true;
         return read(use(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
@@ -202,7 +202,10 @@ public final class Keyspace {
         return hasRevealedRevision;
     }
 
-    /** Lists keys of a database other than 0; see {@link PartitionView#page}. Returns a last page once the budget is exceeded. */
+    /**
+     * Lists keys of a database other than 0; see {@link PartitionView#page}. Returns a last page once the budget is
+     * exceeded.
+     */
     public Page page(Bytes prefix, Bytes from, int limit) {
         int database = context.database();
         Bytes storedPrefix = Databases.stored(database, prefix);
@@ -268,7 +271,7 @@ public final class Keyspace {
     }
 
     /**
-     * Deletes the database's keys in this partition. Markers stay. The unit must do nothing else.
+     * Deletes the database's keys in this partition. Markers stay. The atomic command must do nothing else.
      *
      * @param isInPartition whether a stored key belongs to the partition
      */
@@ -289,12 +292,12 @@ public final class Keyspace {
         cleared = others.complement();
     }
 
-    /** The stored keys that the unit has {@linkplain #clear cleared}. */
+    /** The stored keys that the atomic command has {@linkplain #clear cleared}. */
     public KeyRanges cleared() {
         return cleared;
     }
 
-    /** Publishes a message when the unit commits; returns the number of subscriptions that it will reach. */
+    /** Publishes a message when the atomic command commits; returns the number of subscriptions that it will reach. */
     public long publish(Bytes channel, Bytes message, boolean isShard) {
         add(new Publication(channel, message, isShard, Optional.empty()));
         return context.environment().subscribers(channel, isShard);
@@ -306,8 +309,8 @@ public final class Keyspace {
     }
 
     /**
-     * Publishes {@code expired} events for the expired keys that the unit overwrites, before its other messages. The
-     * expiry sweep would no longer find these keys. It stops looking once it has read as much as a unit may.
+     * Publishes {@code expired} events for the expired keys that the atomic command overwrites, before its other messages. The
+     * expiry sweep would no longer find these keys. It stops looking once it has read as much as an atomic command may.
      *
      * @param isExpired whether a stored key has a record that has expired
      */
@@ -329,9 +332,9 @@ public final class Keyspace {
     }
 
     /**
-     * Ends the unit by finding the collections whose pages no key owns any longer.
+     * Ends the atomic command by finding the collections whose pages no key owns any longer.
      *
-     * @param replaced returns the value that a stored key had before the unit, even if it has expired; empty if the
+     * @param replaced returns the value that a stored key had before the atomic command, even if it has expired; empty if the
      *     partition has no pages
      */
     public void releasePages(Function<Bytes, Optional<Value>> replaced) {
@@ -352,7 +355,7 @@ public final class Keyspace {
         collectionPages.retain(owned);
     }
 
-    /** The IDs of the pages that the unit drops; see {@link #releasePages}. */
+    /** The IDs of the pages that the atomic command drops; see {@link #releasePages}. */
     public List<Bytes> droppedIds() {
         return droppedIds;
     }
@@ -366,12 +369,12 @@ public final class Keyspace {
         countChange(Budget.CHANGE_BYTES + (long) publication.bytes());
     }
 
-    /** The keys that the unit has used, in the order of first use. */
+    /** The keys that the atomic command has used, in the order of first use. */
     public Collection<UsedKey> usedKeys() {
         return usedKeys.values();
     }
 
-    /** Whether the unit does more than delete keys and publish messages. */
+    /** Whether the atomic command does more than delete keys and publish messages. */
     public boolean storesValues() {
         return usedKeys.values().stream().anyMatch(used -> used.isChanged && used.value != null);
     }

@@ -28,7 +28,7 @@ public record KeyspaceEvents(String flags, long version) {
 
     private static final String OTHERS = "nKEm";
 
-    /** The command name of {@link #toUnit}. It is in no command table, so no client can send it. */
+    /** The command name of {@link #toAtomicCommand}. It is in no command table, so no client can send it. */
     private static final Bytes COMMAND = Bytes.utf8("QUORATE.EVENTS");
 
     /** Validates the argument of CONFIG SET, and returns its flags; empty if it has an unknown letter. */
@@ -50,19 +50,19 @@ public record KeyspaceEvents(String flags, long version) {
         return version == other.version ? flags.compareTo(other.flags) > 0 : version > other.version;
     }
 
-    /** Returns the unit that offers this value to a leader. */
-    public Unit toUnit() {
-        return Unit.of(new Arguments(List.of(COMMAND, Bytes.utf8(flags), Bytes.utf8(Long.toString(version)))));
+    /** Returns the atomic command that offers this value to a leader. */
+    public AtomicCommand toAtomicCommand() {
+        return AtomicCommand.of(new Arguments(List.of(COMMAND, Bytes.utf8(flags), Bytes.utf8(Long.toString(version)))));
     }
 
-    /** Returns the value that a unit offers, if it was made by {@link #toUnit}. */
-    public static Optional<KeyspaceEvents> offeredBy(Unit unit) {
-        if (unit.isTransaction()
-                || unit.commands().getFirst().count() != 3
-                || !unit.commands().getFirst().at(0).equals(COMMAND)) {
+    /** Returns the value that an atomic command offers, if it was made by {@link #toAtomicCommand}. */
+    public static Optional<KeyspaceEvents> offeredBy(AtomicCommand atomicCommand) {
+        if (atomicCommand.isTransaction()
+                || atomicCommand.commands().getFirst().count() != 3
+                || !atomicCommand.commands().getFirst().at(0).equals(COMMAND)) {
             return Optional.empty();
         }
-        Arguments command = unit.commands().getFirst();
+        Arguments command = atomicCommand.commands().getFirst();
         return Arguments.number(command.at(2))
                 .map(version -> new KeyspaceEvents(command.at(1).toString(), version));
     }

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of collections as a {@link Unit} sees them: those of the partition, overlaid with the unit's changes. */
+/**
+ * The pages of collections as an {@link AtomicCommand} sees them: those of the partition, overlaid with the atomic
+ * command's changes.
+ */
 public final class PageOverlay implements PageSource {
 
     /** What a changed page counts in addition to its key and content. */
@@ -19,7 +22,7 @@ public final class PageOverlay implements PageSource {
     /** What a returned element counts toward the work of a script or transaction. */
     private static final int ELEMENT_BYTES = 32;
 
-    /** The number of smaller copies is bounded by the arguments and the elements that a unit can have. */
+    /** The number of smaller copies is bounded by the arguments and the elements that an atomic command can have. */
     private static final int LARGE_COPY_BYTES = 4 << 10;
 
     /** What a change or lookup costs in addition to the bytes that it copies. */
@@ -125,7 +128,7 @@ public final class PageOverlay implements PageSource {
         return count;
     }
 
-    /** Whether the partition did not supply a page, so that the unit's result is invalid. */
+    /** Whether the partition did not supply a page, so that the atomic command's result is invalid. */
     public boolean hasMissed() {
         return hasMissed;
     }

@@ -26,7 +26,7 @@ public interface PartitionView {
         throw new IllegalStateException("only a leader reads collections");
     }
 
-    /** Returns the next random number. A unit that runs again gets the same ones, and so needs the same pages. */
+    /** Returns the next random number. An atomic command that runs again gets the same ones, and so needs the same pages. */
     default int randomSeed() {
         return 0;
     }

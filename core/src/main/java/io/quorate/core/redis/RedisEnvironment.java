@@ -16,7 +16,7 @@ public interface RedisEnvironment {
     record Stored(Optional<Record> record) {}
 
     /** Returns a compiled script; empty if it is not cached and has no source, or does not compile. */
-    default Optional<ScriptEngine.Program> program(RunRequest.Script script) {
+    default Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
         return Optional.empty();
     }
 
@@ -52,7 +52,7 @@ public interface RedisEnvironment {
     }
 
     /**
-     * Reads a record from the store; empty if that would take too long or the record is damaged, so that it must be
+     * Reads a record from the store; empty if that would take too long or the record is corrupted, so that it must be
      * loaded asynchronously. The key is in no memtable, so a running flush cannot change it.
      */
     default Optional<Stored> readNow(int partition, Space space, Bytes key) {

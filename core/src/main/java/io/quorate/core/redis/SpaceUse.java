@@ -10,7 +10,7 @@ public enum SpaceUse {
     CONSUMES,
     ADDS;
 
-    /** Returns the use of a unit that has commands of both kinds. */
+    /** Returns the use of an atomic command that has commands of both kinds. */
     public SpaceUse and(SpaceUse other) {
         return this == other || other == NONE ? this : this == NONE ? other : CONSUMES;
     }

@@ -10,7 +10,10 @@ import io.quorate.core.collection.CollectionType;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A key that a {@link Unit} has used: its earlier record, and its new value. Only the {@link Keyspace} changes it. */
+/**
+ * A key that an {@link AtomicCommand} has used: its earlier record, and its new value. Only the {@link Keyspace}
+ * changes it.
+ */
 public final class UsedKey {
     final Bytes storedKey;
     boolean isRead;
@@ -34,7 +37,7 @@ public final class UsedKey {
         return isChanged && (value != null || !isRead || before.isPresent());
     }
 
-    /** Whether the unit stores a collection, or deletes one. */
+    /** Whether the atomic command stores a collection, or deletes one. */
     public boolean changesCollection() {
         Value subject = value == null ? before.map(Record::value).orElse(null) : value;
         return subject != null && CollectionType.of(subject).isPresent();

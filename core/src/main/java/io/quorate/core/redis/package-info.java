@@ -8,11 +8,11 @@
  * <ol>
  * <li>{@code server.redis}: {@code CommandDispatcher} looks the command up and authorizes it. {@code KeyCalls} finds
  *     its partition, and {@code PartitionQueues} sends the connection's commands for that partition as one
- *     {@code RunRequest}.
- * <li>{@code core.worker}: {@code RunMerger} combines the requests of different connections for one partition. The
- *     {@code Gateway} gives a writing request one of its {@code RetrySlots}, and retries it until it has an outcome.
- * <li>{@code core.replica.lead}: {@code Runs} passes each command, transaction or script to the {@code Interpreter}. It
- *     reads through a {@code RunView}, and {@code RunLog} appends its changes, together with its reply for retries.
+ *     {@code RedisBatch}.
+ * <li>{@code core.worker}: {@code RedisBatchMerger} combines the requests of different connections for one partition. The
+ *     {@code Gateway} gives a writing request one of its {@code RetrySessions}, and retries it until it has an outcome.
+ * <li>{@code core.replica.lead}: {@code RedisEvaluator} passes each command, transaction or script to the {@code Interpreter}. It
+ *     reads through a {@code RequestView}, and {@code RedisBatchLog} appends its changes, together with its reply for retries.
  * </ol>
  *
  * <p>A published message is a change too. Each replica keeps it in a {@code MessageRing}, from which {@code Feeds}

@@ -180,7 +180,7 @@ public final class ReplicaRoles implements Replica.Role {
     public void applied(Entry entry) {
         if (leader != null) {
             leader.applied(entry);
-        } else if (context.isRegistered() && !replica.isDamaged()) {
+        } else if (context.isRegistered() && !replica.isCorrupted()) {
             // Bounded reads need the table. Until registration, the store may hold a dropped replica.
             replica.transactions().load();
         }
@@ -224,7 +224,7 @@ public final class ReplicaRoles implements Replica.Role {
                 replica.commitIndex(),
                 replica.table().applied().index(),
                 sizeBytes(),
-                replica.isDamaged(),
+                replica.isCorrupted(),
                 leader == null ? List.of() : leader.peers());
     }
 }

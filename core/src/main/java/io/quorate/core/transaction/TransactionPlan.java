@@ -5,8 +5,8 @@ import io.quorate.api.Command;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandFamily;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.transaction.KeyUse.Access;
@@ -68,14 +68,14 @@ public final class TransactionPlan {
     }
 
     /**
-     * Plans a unit of database 0 by the keys that it declares.
+     * Plans an atomic command of database 0 by the keys that it declares.
      *
      * @param mayNotify whether keyspace notifications may be enabled, which depend on the keys that are overwritten
      */
-    public static TransactionPlan of(Unit unit, Partitioning partitioning, boolean mayNotify) {
-        TransactionPlan plan = new TransactionPlan(partitioning, unit.bytes());
-        unit.watched().keySet().forEach(key -> plan.add(new KeyUse(key, Access.READ, Need.VERSION)));
-        for (Arguments command : unit.commands()) {
+    public static TransactionPlan of(AtomicCommand atomicCommand, Partitioning partitioning, boolean mayNotify) {
+        TransactionPlan plan = new TransactionPlan(partitioning, atomicCommand.bytes());
+        atomicCommand.watched().keySet().forEach(key -> plan.add(new KeyUse(key, Access.READ, Need.VERSION)));
+        for (Arguments command : atomicCommand.commands()) {
             LeaderCommands.find(command).ifPresent(spec -> {
                 Need need = spec.name().equals("MSET") && !mayNotify
                         ? Need.NOTHING

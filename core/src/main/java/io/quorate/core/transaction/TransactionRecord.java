@@ -5,7 +5,7 @@ import io.quorate.core.log.Entry;
 import java.util.List;
 import java.util.Map;
 
-/** What a partition stores about an open transaction, in a {@linkplain IdempotencyIds#ofTransaction slot}. */
+/** What a partition stores about an open transaction, in a {@linkplain SystemKeys#ofTransaction row}. */
 public sealed interface TransactionRecord {
     TransactionId id();
 
@@ -13,7 +13,7 @@ public sealed interface TransactionRecord {
     record Intent(TransactionId id, List<Bytes> shared, List<Bytes> exclusive) implements TransactionRecord {}
 
     /**
-     * The commit record in the home partition, which is kept until all participants have applied their changes.
+     * The commit record in the coordinating partition, which is kept until all participants have applied their changes.
      *
      * @param changes by partition. The position of each entry is the revision of that partition's intent
      */

@@ -27,10 +27,13 @@ public sealed interface TransactionRequest {
     /** Removes the intent of a transaction that will change nothing in the partition. */
     record Release(TransactionId id) implements TransactionRequest {}
 
-    /** Asks the home whether an intent may be released. It refuses if the transaction has committed, or still may. */
+    /** Asks the coordinator whether an intent may be released. It refuses if the transaction has committed, or still may. */
     record MayRelease(TransactionId id) implements TransactionRequest {}
 
-    /** Stops the leader from committing transactions on a prefix, for a listing. The reply is {@link TransactionReply.Paused}. */
+    /**
+     * Stops the leader from committing transactions on a prefix, for a listing. The reply is {@link
+     * TransactionReply.Paused}.
+     */
     record Pause(Bytes prefix) implements TransactionRequest {}
 
     /** Ends a pause. It is refused if the pause has not lasted until now. */

@@ -8,7 +8,7 @@
  * <li>{@code core.replica.lead}: {@code Transaction} asks the other leaders through {@code LeaderCalls} and the
  *     {@code Gateway}. Each {@code Participant} waits for its {@code Locks}, logs an intent and returns the keys'
  *     records.
- * <li>{@code Writes} or {@code Runs} evaluates the request like any other, with {@code RemoteKeys} in place of the
+ * <li>{@code WriteEvaluator} or {@code RedisEvaluator} evaluates the request like any other, with {@code RemoteKeys} in place of the
  *     other partitions.
  * <li>{@code Coordinator.decide} adds the decision to the same entry. Once that is committed, the client gets its
  *     response, and {@code Participant.commit} applies the remaining changes.

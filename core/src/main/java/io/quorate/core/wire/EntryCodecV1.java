@@ -8,8 +8,8 @@ import io.quorate.api.Value;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.SystemKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -87,7 +87,7 @@ public final class EntryCodecV1 {
                 case Change.DeletePage delete -> delete.key().length();
                 case Change.Expire expire -> expire.key().length();
                 case Change.RecordOutcome recorded -> recorded.id().length() + upperBoundBytes(recorded.record());
-                case Change.RenewSession renew -> renew.id().length() + upperBoundBytes(renew.record());
+                case Change.PutSystem renew -> renew.id().length() + upperBoundBytes(renew.record());
                 case Change.Publish publish -> publish.publication().bytes();
                 case Change.Clear(KeyRanges keys) ->
                     keys.bytes() + (long) keys.bounds().size() * MAX_VARINT_BYTES;
@@ -187,13 +187,13 @@ public final class EntryCodecV1 {
                 writer.u8(RECORD_OUTCOME);
                 writeIdempotencyRecord(writer, entry, recorded.id(), recorded.record());
             }
-            case Change.RenewSession renew -> {
+            case Change.PutSystem renew -> {
                 writer.u8(RENEW_SESSION);
                 writeIdempotencyRecord(writer, entry, renew.id(), renew.record());
             }
             case Change.Publish publish -> {
                 writer.u8(PUBLISH);
-                RunCodecV1.writePublication(writer, publish.publication());
+                RedisCodecV1.writePublication(writer, publish.publication());
             }
             case Change.Time() -> writer.u8(TIME);
             case Change.Barrier() -> writer.u8(BARRIER);
@@ -235,14 +235,14 @@ public final class EntryCodecV1 {
     }
 
     private static void writeIdempotencyRecord(ByteWriter writer, Entry entry, Bytes id, Record record) {
-        writer.bytes(id, IdempotencyIds.MAX_BYTES);
+        writer.bytes(id, SystemKeys.MAX_BYTES);
         requireRevision(entry, record);
         RecordCodecV1.writeBody(writer, record, entry.logTimeMillis());
     }
 
     private static Bytes readId(ByteReader reader) {
-        Bytes id = reader.bytes(IdempotencyIds.MAX_BYTES);
-        if (!IdempotencyIds.isValid(id)) {
+        Bytes id = reader.bytes(SystemKeys.MAX_BYTES);
+        if (!SystemKeys.isValid(id)) {
             throw reader.malformed("invalid ID length " + id.length());
         }
         return id;
@@ -267,8 +267,8 @@ public final class EntryCodecV1 {
             case RECORD_OUTCOME ->
                 new Change.RecordOutcome(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case RENEW_SESSION ->
-                new Change.RenewSession(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
-            case PUBLISH -> new Change.Publish(RunCodecV1.readPublication(reader));
+                new Change.PutSystem(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+            case PUBLISH -> new Change.Publish(RedisCodecV1.readPublication(reader));
             case TIME -> new Change.Time();
             case BARRIER -> new Change.Barrier();
             case CLEAR -> new Change.Clear();

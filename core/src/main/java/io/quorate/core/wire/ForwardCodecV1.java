@@ -18,8 +18,8 @@ import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionReply;
 import java.util.List;
 
@@ -83,9 +83,9 @@ final class ForwardCodecV1 {
                 head(writer, read.consistency() == Consistency.LOCAL ? READ_LOCAL : READ, request);
                 KeyCodecV1.write(writer, read.key());
             }
-            case ClientRequest.Run(RunRequest run) -> {
+            case ClientRequest.Redis(RedisBatch batch) -> {
                 head(writer, RUN, request);
-                RunCodecV1.writeRequest(writer, run);
+                RedisCodecV1.writeRequest(writer, batch);
             }
             case ClientRequest.Feed(FeedRequest feed) -> {
                 head(writer, FEED, request);
@@ -139,7 +139,7 @@ final class ForwardCodecV1 {
                         partition, TransactionCodecV1.ROUND.read(reader), TransactionCodecV1.REQUEST.read(reader));
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
-            case RUN -> new ClientRequest.Run(RunCodecV1.readRequest(reader, partition));
+            case RUN -> new ClientRequest.Redis(RedisCodecV1.readRequest(reader, partition));
             case FEED -> new ClientRequest.Feed(PubSubCodecV1.request(partition).read(reader));
             case SCAN, SCAN_WITHOUT_TRANSACTIONS ->
                 new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader), kind != SCAN);
@@ -170,9 +170,9 @@ final class ForwardCodecV1 {
                 replyHead(writer, READ_REPLY, requestId);
                 ReadOutcomeCodecV1.write(writer, outcome);
             }
-            case ClientReply.Executed(RunOutcome outcome) -> {
+            case ClientReply.Executed(RedisOutcome outcome) -> {
                 replyHead(writer, RAN, requestId);
-                RunCodecV1.writeOutcome(writer, outcome);
+                RedisCodecV1.writeOutcome(writer, outcome);
             }
             case ClientReply.Stepped(RoundId round, TransactionReply reply) -> {
                 replyHead(writer, STEPPED, requestId);
@@ -209,7 +209,7 @@ final class ForwardCodecV1 {
         return switch (kind) {
             case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
-            case RAN -> new ClientReply.Executed(RunCodecV1.readOutcome(reader));
+            case RAN -> new ClientReply.Executed(RedisCodecV1.readOutcome(reader));
             case STEPPED ->
                 new ClientReply.Stepped(TransactionCodecV1.ROUND.read(reader), TransactionCodecV1.REPLY.read(reader));
             case FED -> new ClientReply.Polled(PubSubCodecV1.OUTCOME.read(reader));

@@ -29,7 +29,7 @@ final class PubSubCodecV1 {
     private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
 
     private static final Codec<Publication> PUBLICATION =
-            Codec.of(RunCodecV1::writePublication, RunCodecV1::readPublication);
+            Codec.of(RedisCodecV1::writePublication, RedisCodecV1::readPublication);
 
     private static final Codec<Published> PUBLISHED = record(f -> new Published(
             f.field(LONG, Published::index),
@@ -54,7 +54,7 @@ final class PubSubCodecV1 {
     static final Codec<PeerQuery> QUERY = record(f ->
             new PeerQuery(f.field(KIND, PeerQuery::kind), f.field(list(MAX, bytes(MAX)), PeerQuery::arguments)));
 
-    static final Codec<Reply> REPLY = Codec.of(RunCodecV1::writeReply, in -> RunCodecV1.readReply(in, 0));
+    static final Codec<Reply> REPLY = Codec.of(RedisCodecV1::writeReply, in -> RedisCodecV1.readReply(in, 0));
 
     private PubSubCodecV1() {}
 

@@ -58,7 +58,7 @@ public final class TransactionCodecV1 {
             record(f -> new RoundId(f.field(LONG, RoundId::epoch), f.field(FIXED64, RoundId::nanos)));
 
     private static final Codec<TransactionId> ID = record(f -> new TransactionId(
-            f.field(PARTITION, TransactionId::home),
+            f.field(PARTITION, TransactionId::coordinator),
             f.field(LONG, TransactionId::term),
             f.field(LONG, TransactionId::number)));
 
@@ -138,7 +138,7 @@ public final class TransactionCodecV1 {
 
     private TransactionCodecV1() {}
 
-    /** Returns the value of a slot. That of a free slot is empty. */
+    /** Returns the value of a row. That of a free row is empty. */
     public static Bytes encode(TransactionRecord record) {
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);

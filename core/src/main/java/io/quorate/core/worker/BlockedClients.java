@@ -3,11 +3,11 @@ package io.quorate.core.worker;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisBatch.Wait;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.RunRequest.Wait;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.WorkerContext;
@@ -48,7 +48,7 @@ final class BlockedClients {
         final String user;
         final long bytes;
         final long requestTimeoutNanos;
-        RunRequest request;
+        RedisBatch request;
         long timeoutAtNanos = Long.MAX_VALUE;
 
         /** The place in the leader's queues; 0 until the first attempt has found nothing. */
@@ -68,7 +68,7 @@ final class BlockedClients {
         long sendAtNanos;
         long timerNanos;
 
-        Client(long requestId, String user, RunRequest request, long bytes, long requestTimeoutNanos) {
+        Client(long requestId, String user, RedisBatch request, long bytes, long requestTimeoutNanos) {
             this.requestId = requestId;
             this.user = user;
             this.request = request;
@@ -89,12 +89,12 @@ final class BlockedClients {
         this.gateway = gateway;
     }
 
-    void add(long requestId, String user, RunRequest request, long requestTimeoutNanos) {
+    void add(long requestId, String user, RedisBatch request, long requestTimeoutNanos) {
         BlockingCommand command = BlockingCommand.of(request.command()).orElseThrow();
         long size = request.bytes() + command.keys().size() * KEY_BYTES;
         if (clients.size() >= MAX_CLIENTS || bytes + size > MAX_BYTES) {
             String detail = "this worker has too many blocked clients, or they wait for too many keys";
-            respond(requestId, new RunOutcome.NotServed(Problem.OVERLOADED, detail));
+            respond(requestId, new RedisOutcome.NotServed(Problem.OVERLOADED, detail));
             return;
         }
         Client client = new Client(requestId, user, request, size, requestTimeoutNanos);
@@ -111,7 +111,7 @@ final class BlockedClients {
     void unblock(long requestId, boolean isDisconnected) {
         Client client = clients.get(requestId);
         if (client != null && isDisconnected) {
-            leave(client, new RunOutcome.Unknown());
+            leave(client, new RedisOutcome.Unknown());
         } else if (client != null) {
             client.timeoutAtNanos = context.nanos();
             advance(client);
@@ -155,7 +155,7 @@ final class BlockedClients {
                 && context.rules.mayTimeOut(isAttempting && gateway.mayTakeEffect(client.sentId))) {
             leave(
                     client,
-                    new RunOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, now - client.firstSentNanos));
+                    new RedisOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, now - client.firstSentNanos));
         } else if (isAttempting || (client.sentId != 0 && !client.isWoken)) {
             schedule(client, hasTimedOut ? now + RETRY_NANOS : client.timeoutAtNanos);
         } else if (client.sendAtNanos <= now) {
@@ -188,27 +188,27 @@ final class BlockedClients {
                 outcome -> handleOutcome(client, outcome));
     }
 
-    private void handleOutcome(Client client, RunOutcome outcome) {
+    private void handleOutcome(Client client, RedisOutcome outcome) {
         long now = context.nanos();
         client.sentId = 0;
         boolean isAttempt = client.sentStep == Wait.Step.ATTEMPT;
-        if (outcome instanceof RunOutcome.Blocked blocked) {
+        if (outcome instanceof RedisOutcome.Blocked blocked) {
             client.ticket = blocked.ticket();
-            client.request = client.request.with(List.of(Unit.of(blocked.command())));
+            client.request = client.request.with(List.of(AtomicCommand.of(blocked.command())));
             boolean isDue = client.isWoken || client.sentTerm != gateway.term(client.request.partition());
             client.sendAtNanos = isDue ? now : renewalNanos(now);
             advance(client);
-        } else if (outcome instanceof RunOutcome.NotServed rejected
+        } else if (outcome instanceof RedisOutcome.NotServed rejected
                 && TEMPORARY.contains(rejected.problem())
                 && (client.ticket > 0 || now < client.timeoutAtNanos)) {
             client.isWoken |= isAttempt;
             client.sendAtNanos = now + RETRY_NANOS;
             advance(client);
-        } else if (outcome instanceof RunOutcome.Done done) {
+        } else if (outcome instanceof RedisOutcome.Done done) {
             long waited = client.sentNanos - client.firstSentNanos;
             end(
                     client,
-                    new RunOutcome.Done(done.replies(), done.acks(), done.publishedIndex(), done.isRetry(), waited));
+                    new RedisOutcome.Done(done.replies(), done.acks(), done.publishedIndex(), done.isRetry(), waited));
         } else {
             leave(client, outcome);
         }
@@ -220,7 +220,7 @@ final class BlockedClients {
     }
 
     /** Ends a command that the leader may still have in its queues. */
-    private void leave(Client client, RunOutcome outcome) {
+    private void leave(Client client, RedisOutcome outcome) {
         gateway.abandon(client.sentId);
         end(client, outcome);
         gateway.submit(
@@ -231,14 +231,14 @@ final class BlockedClients {
                 _ -> {});
     }
 
-    private void end(Client client, RunOutcome outcome) {
+    private void end(Client client, RedisOutcome outcome) {
         clients.remove(client.requestId);
         timers.remove(client);
         bytes -= client.bytes;
         respond(client.requestId, outcome);
     }
 
-    private void respond(long requestId, RunOutcome outcome) {
+    private void respond(long requestId, RedisOutcome outcome) {
         context.emit(new Effect.Respond(requestId, new ClientReply.Executed(outcome)));
     }
 }

@@ -15,8 +15,8 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * idempotent. Otherwise its outcome is unknown if that leader is lost.
  *
  * <p>Redis clients cannot retry safely, so the gateway does it for them: it makes a writing request idempotent with one of
- * its {@link RetrySlots}, and also retries after temporary rejections and lost replies.
+ * its {@link RetrySessions}, and also retries after temporary rejections and lost replies.
  */
 final class Gateway {
     /** How long to wait for a deposed leader to report a write's outcome. */
@@ -75,7 +75,7 @@ final class Gateway {
     private final Deque<Deposed> deposed = new ArrayDeque<>();
     private final TreeSet<String> linked = new TreeSet<>();
     private final Freshness freshness;
-    private final RetrySlots slots;
+    private final RetrySessions sessions;
     private final BlockedClients blocked;
     private final SlowRequests slowRequests = new SlowRequests();
 
@@ -99,7 +99,7 @@ final class Gateway {
         this.lastRequestId =
                 Bytes.utf8(context.self.disk() + "/" + context.incarnation).hash(1) >>> 2;
         this.freshness = new Freshness(context);
-        this.slots = new RetrySlots(context.self, context.incarnation);
+        this.sessions = new RetrySessions(context.self, context.incarnation);
         this.inFlight = new InFlightLimiter(context.settings.requestBytes());
         this.blocked = new BlockedClients(context, this);
     }
@@ -238,8 +238,8 @@ final class Gateway {
     }
 
     /** Submits a Redis request whose outcome goes to the callback, which may run before this returns. */
-    void submit(long requestId, String user, RunRequest run, long deadlineNanos, Consumer<RunOutcome> callback) {
-        var request = new GatewayRequest(requestId, new ClientRequest.Run(run), context.nanos(), deadlineNanos);
+    void submit(long requestId, String user, RedisBatch batch, long deadlineNanos, Consumer<RedisOutcome> callback) {
+        var request = new GatewayRequest(requestId, new ClientRequest.Redis(batch), context.nanos(), deadlineNanos);
         request.callback = reply -> callback.accept(((ClientReply.Executed) reply).outcome());
         submit(request, user);
     }
@@ -279,8 +279,8 @@ final class Gateway {
     private void submit(GatewayRequest request, String user) {
         if (admit(request)) {
             request.user = user;
-            if (request.request instanceof ClientRequest.Run(RunRequest run) && run.writes()) {
-                request.slot = Optional.of(slots.acquire(run.partition()));
+            if (request.request instanceof ClientRequest.Redis(RedisBatch batch) && batch.writes()) {
+                request.session = Optional.of(sessions.acquire(batch.partition()));
             }
             dispatch(request);
         }
@@ -324,7 +324,8 @@ final class Gateway {
         }
         boolean spansPartitions = context.partitioning().isPresent()
                 && !request.isSinglePartition(context.partitioning().get());
-        if (context.level() < FeatureLevel.V0_3 && (spansPartitions || request.request instanceof ClientRequest.Run)) {
+        if (context.level() < FeatureLevel.V0_3
+                && (spansPartitions || request.request instanceof ClientRequest.Redis)) {
             awaitLevel(request);
             return;
         }
@@ -420,7 +421,7 @@ final class Gateway {
     }
 
     void handleReply(ForwardedReply reply) {
-        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Executed(RunOutcome.Woken _))) {
+        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Executed(RedisOutcome.Woken _))) {
             blocked.wake(requestId);
         }
         GatewayRequest request = requests.get(reply.requestId());
@@ -447,7 +448,7 @@ final class Gateway {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
             complete(request, response);
-        } else if (response instanceof ClientReply.Executed(RunOutcome.Woken _)) {
+        } else if (response instanceof ClientReply.Executed(RedisOutcome.Woken _)) {
             blocked.wake(requestId);
         }
     }
@@ -456,26 +457,26 @@ final class Gateway {
         switch (response) {
             case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
-            case ClientReply.Executed(RunOutcome outcome) -> completeRun(request, outcome);
+            case ClientReply.Executed(RedisOutcome outcome) -> completeBatch(request, outcome);
             case ClientReply.Scanned _, ClientReply.Watched _, ClientReply.Polled _, ClientReply.Stepped _ ->
                 finish(request, response);
         }
     }
 
-    private void completeRun(GatewayRequest request, RunOutcome outcome) {
+    private void completeBatch(GatewayRequest request, RedisOutcome outcome) {
         switch (outcome) {
-            case RunOutcome.Done done -> {
+            case RedisOutcome.Done done -> {
                 if (context.rules.isFinalReply(done.isRetry(), request.mayBeInLog)) {
                     finish(request, new ClientReply.Executed(done));
                 }
             }
-            case RunOutcome.Blocked blockedOutcome -> {
+            case RedisOutcome.Blocked blockedOutcome -> {
                 if (context.rules.isFinalReply(blockedOutcome.isRetry(), request.mayBeInLog)) {
                     finish(request, new ClientReply.Executed(blockedOutcome));
                 }
             }
-            case RunOutcome.Woken _ -> {}
-            case RunOutcome.NotServed(Problem problem, String _) -> {
+            case RedisOutcome.Woken _ -> {}
+            case RedisOutcome.NotServed(Problem problem, String _) -> {
                 if (request.mayBeInLog || problem == Problem.NO_QUORUM || problem == Problem.OVERLOADED) {
                     request.lastRejection = Optional.of(outcome);
                     park(request, context.nanos() + RETRY_NANOS);
@@ -483,8 +484,8 @@ final class Gateway {
                     finish(request, new ClientReply.Executed(outcome));
                 }
             }
-            case RunOutcome.Unknown _ -> retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
-            case RunOutcome.ScriptMissing _ -> {
+            case RedisOutcome.Unknown _ -> retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
+            case RedisOutcome.ScriptMissing _ -> {
                 request.sendsScripts = true;
                 dispatch(request);
             }
@@ -603,8 +604,8 @@ final class Gateway {
     private void remove(GatewayRequest request) {
         if (requests.remove(request.requestId) != null) {
             inFlight.release(request);
-            if (request.request instanceof ClientRequest.Run(RunRequest run)) {
-                request.slot.ifPresent(slot -> slots.release(run.partition(), slot));
+            if (request.request instanceof ClientRequest.Redis(RedisBatch batch)) {
+                request.session.ifPresent(session -> sessions.release(batch.partition(), session));
             }
         }
         waiting.remove(request.requestId);

@@ -12,8 +12,8 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.table.EntrySizes;
 import java.util.Optional;
@@ -55,14 +55,14 @@ final class GatewayRequest {
     /** Whether the read first went to a replica in this region, whose reply may still arrive. */
     boolean sentToNearbyReplica;
 
-    /** The slot of a Redis request that writes. */
-    Optional<RunRequest.Attempt> slot = Optional.empty();
+    /** The retry session of a Redis request that writes. */
+    Optional<RedisBatch.Attempt> session = Optional.empty();
 
     /** Whether a leader has reported that it lacks a script of the request. */
     boolean sendsScripts;
 
     /** Why a leader last rejected the Redis request, which is retried until its deadline. */
-    Optional<RunOutcome> lastRejection = Optional.empty();
+    Optional<RedisOutcome> lastRejection = Optional.empty();
 
     /** Receives the reply in place of the client. */
     @Nullable Consumer<ClientReply> callback;
@@ -81,7 +81,7 @@ final class GatewayRequest {
     private long waitedNanos;
     private long retriedNanos;
 
-    Deadlines.@Nullable Slot deadline;
+    Deadlines.@Nullable Handle deadline;
 
     GatewayRequest(long requestId, ClientRequest request, long receivedNanos, long deadlineNanos) {
         this.requestId = requestId;
@@ -91,7 +91,7 @@ final class GatewayRequest {
         this.deadlineNanos = deadlineNanos;
         this.bytes = switch (request) {
             case ClientRequest.Write(WriteRequest write) -> EntrySizes.of(write.commands());
-            case ClientRequest.Run(RunRequest run) -> run.bytes();
+            case ClientRequest.Redis(RedisBatch batch) -> batch.bytes();
             default -> 0;
         };
     }
@@ -155,20 +155,20 @@ final class GatewayRequest {
         return request instanceof ClientRequest.Watch
                 || request instanceof ClientRequest.Feed
                 || request instanceof ClientRequest.Step
-                || (request instanceof ClientRequest.Run(RunRequest run)
-                        && run.waiting()
-                                .filter(wait -> wait.step() != RunRequest.Wait.Step.ATTEMPT)
+                || (request instanceof ClientRequest.Redis(RedisBatch batch)
+                        && batch.waiting()
+                                .filter(wait -> wait.step() != RedisBatch.Wait.Step.ATTEMPT)
                                 .isPresent());
     }
 
     /** Whether the request is sent again if its reply is overdue. */
     boolean isResent() {
-        return request instanceof ClientRequest.Run || request instanceof ClientRequest.Step;
+        return request instanceof ClientRequest.Redis || request instanceof ClientRequest.Step;
     }
 
     boolean isWrite() {
         return request instanceof ClientRequest.Write
-                || (request instanceof ClientRequest.Run(RunRequest run) && run.writes());
+                || (request instanceof ClientRequest.Redis(RedisBatch batch) && batch.writes());
     }
 
     /** Returns the current attempt for a leader. Scripts are sent to another worker only once it has asked for them. */
@@ -176,9 +176,9 @@ final class GatewayRequest {
         if (spannedOf > 0 && request instanceof ClientRequest.Write(WriteRequest write)) {
             return new ClientRequest.Transact(write, spannedOf);
         }
-        return request instanceof ClientRequest.Run(RunRequest run)
-                ? new ClientRequest.Run(
-                        run.sentAs(slot.map(first -> mayBeInLog ? first.retry() : first), isLocal || sendsScripts))
+        return request instanceof ClientRequest.Redis(RedisBatch batch)
+                ? new ClientRequest.Redis(
+                        batch.sentAs(session.map(first -> mayBeInLog ? first.retry() : first), isLocal || sendsScripts))
                 : request;
     }
 
@@ -245,8 +245,8 @@ final class GatewayRequest {
                     : "no leader of partition " + partition + " could be reached in time";
             return request.rejected(Problem.NO_LEADER, cause + Responder.SEE_STATUS);
         }
-        if (slot.isPresent()) {
-            return new ClientReply.Executed(new RunOutcome.Unknown());
+        if (session.isPresent()) {
+            return new ClientReply.Executed(new RedisOutcome.Unknown());
         }
         return isWrite()
                 ? new ClientReply.Written(new Outcome.Unknown("the write quorum did not confirm the write in time"))

@@ -127,7 +127,7 @@ final class LocalReads {
 
     /**
      * Whether the replica has a usable state that is being kept up to date. This excludes learners, former members,
-     * replicas behind the established term, and empty or damaged ones. During a snapshot installation the store is
+     * replicas behind the established term, and empty or corrupted ones. During a snapshot installation the store is
      * ahead of the memtables.
      */
     private boolean isReadable(ReplicaRoles roles) {
@@ -139,7 +139,7 @@ final class LocalReads {
                 .isPresent();
         return current
                 && !replica.isInstalling()
-                && !replica.isDamaged()
+                && !replica.isCorrupted()
                 && replica.table().applied().index() > 0;
     }
 

@@ -2,7 +2,7 @@ package io.quorate.core.worker;
 
 import io.quorate.core.backup.Restore;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
@@ -43,7 +43,7 @@ public final class ReplicaBackupService {
      * replica.
      */
     public boolean openSnapshot(int partition, long requestId) {
-        Optional<Replica> intact = replica(partition).filter(held -> !held.isInstalling() && !held.isDamaged());
+        Optional<Replica> intact = replica(partition).filter(held -> !held.isInstalling() && !held.isCorrupted());
         intact.ifPresent(replica -> {
             replica.flush();
             replica.store()
@@ -78,7 +78,7 @@ public final class ReplicaBackupService {
         return replica.log().from(replica.table().applied().index() + 1, Long.MAX_VALUE).stream()
                 .flatMap(entry -> entry.changes().stream())
                 .anyMatch(change -> change instanceof Change.Put
-                        || (change instanceof Change.RenewSession renew && IdempotencyIds.isTransactionId(renew.id())));
+                        || (change instanceof Change.PutSystem renew && SystemKeys.isTransactionId(renew.id())));
     }
 
     private Optional<Replica> replica(int partition) {

@@ -13,8 +13,8 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.ReplicaRoles;
@@ -57,7 +57,7 @@ public final class WorkerCore {
     private final WorkerContext context;
     private final Replicas replicas = new Replicas();
     private final Gateway gateway;
-    private final RunMerger runs;
+    private final RedisBatchMerger merger;
     private final RequestRouter requests;
     private final LocalReads localReads;
     private final DirectiveHandler directives;
@@ -81,7 +81,7 @@ public final class WorkerCore {
         this.reports = new ReplicaReporter(context, replicas);
         this.memory = new MemoryLimiter(context, replicas);
         this.gateway = new Gateway(context, replicas);
-        this.runs = new RunMerger(context, gateway);
+        this.merger = new RedisBatchMerger(context, gateway);
         this.localReads = new LocalReads(context, replicas, gateway);
         this.requests = new RequestRouter(context, replicas, gateway, localReads);
         this.checkpoint = new Checkpoint(context, replicas);
@@ -201,18 +201,18 @@ public final class WorkerCore {
         context.at(now);
         switch (request) {
             case ClientRequest.Read read -> localReads.read(requestId, read, deadlineNanos);
-            case ClientRequest.Run(RunRequest run) -> runs.add(requestId, user, run, deadlineNanos);
+            case ClientRequest.Redis(RedisBatch batch) -> merger.add(requestId, user, batch, deadlineNanos);
             default -> gateway.submit(requestId, user, request, deadlineNanos);
         }
     }
 
     /**
-     * Handles a request whose only unit is a {@link BlockingCommand}. The {@link Effect.Respond} has the same request ID,
-     * and comes when the command has succeeded, failed or timed out.
+     * Handles a request whose only atomic command is a {@link BlockingCommand}. The {@link Effect.Respond} has the same
+     * request ID, and comes when the command has succeeded, failed or timed out.
      *
      * @param requestTimeoutNanos how long an attempt whose outcome is unknown is retried
      */
-    public void block(long requestId, String user, RunRequest request, long requestTimeoutNanos, Now now) {
+    public void block(long requestId, String user, RedisBatch request, long requestTimeoutNanos, Now now) {
         context.at(now);
         gateway.blocked().add(requestId, user, request, requestTimeoutNanos);
     }
@@ -265,12 +265,12 @@ public final class WorkerCore {
 
     /** A load or scan found corrupt data. */
     public void loadFailed(int partition, long load, Now now) {
-        damaged(partition, now);
+        corrupted(partition, now);
         replicas.find(partition).ifPresent(held -> held.replica().storeReads().failed(load));
     }
 
     /** Part of a replica's stored state is unreadable. */
-    public void damaged(int partition, Now now) {
+    public void corrupted(int partition, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(replica -> replica.corruptionRepair().found());
     }
@@ -365,8 +365,8 @@ public final class WorkerCore {
             replica.corruptionRepair().poll();
         }
         gateway.tick();
-        context.shortRuns.tick();
-        context.longRuns.tick();
+        context.shortBatches.tick();
+        context.longBatches.tick();
     }
 
     /** Returns the monotonic time by which {@link #tick} must be called; {@link Long#MAX_VALUE} for never. */
@@ -377,7 +377,7 @@ public final class WorkerCore {
     /** Flushes the leaders' batches, and returns the effects since the last call, in order. */
     public List<Effect> endIteration(Now now) {
         context.at(now);
-        runs.flush();
+        merger.flush();
         for (WorkerContext.Compared compared : context.takeComparisons()) {
             Optional.ofNullable(pulls.get(compared.comparison())).ifPresent(pull -> pull.ended(compared));
         }
@@ -395,8 +395,8 @@ public final class WorkerCore {
         if (!context.calls.isEmpty()) {
             context.wakeBy(context.nanos());
         }
-        context.shortRuns.endIteration();
-        context.longRuns.endIteration();
+        context.shortBatches.endIteration();
+        context.longBatches.endIteration();
         return context.drain();
     }
 

@@ -8,11 +8,11 @@
  * <ul>
  * <li>{@code WorkerSettings.STANDARD}: waiting requests, unsynced log bytes, and the bytes of entries that are
  *     uncommitted, in flight, in one message, or retained for lagging followers, watches and snapshots.
- * <li>{@code Batch.MAX_CHANGES} and {@code Batch.MAX_BYTES}: the size of an entry. One Redis transaction or script may
+ * <li>{@code OpenEntry.MAX_CHANGES} and {@code OpenEntry.MAX_BYTES}: the size of an entry. One Redis transaction or script may
  *     be larger.
  * <li>{@code Replicator.MAX_IN_FLIGHT}: the entries in flight to a replica.
  * <li>{@code WorkerContext.MAX_TRANSFERS}: concurrent snapshots.
- * <li>{@code RunMerger.MAX_MERGED_UNITS}: the Redis commands in a merged request.
+ * <li>{@code RedisBatchMerger.MAX_MERGED_UNITS}: the Redis commands in a merged request.
  * <li>{@code PeerLimits}: frames, send queues and accepted connections.
  * <li>{@code LogSettings.standard}: the records and segments of the log.
  * </ul>

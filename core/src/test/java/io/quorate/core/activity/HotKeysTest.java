@@ -9,8 +9,8 @@ import io.quorate.api.ReadRequest;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +48,8 @@ final class HotKeysTest {
     @Test
     void aLightLoadIsCountedExactlyAndForgottenAfterTwoWindows() {
         HotKeys hotKeys = new HotKeys(new Random(1)::nextInt, 0);
-        Unit get = Unit.of(new Arguments(List.of(Bytes.utf8("GET"), HOT)));
-        var pipeline = new RunRequest(
+        AtomicCommand get = AtomicCommand.of(new Arguments(List.of(Bytes.utf8("GET"), HOT)));
+        var pipeline = new RedisBatch(
                 7,
                 PARTITIONS,
                 1,
@@ -59,7 +59,7 @@ final class HotKeysTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        hotKeys.count(new ClientRequest.Run(pipeline), MAP);
+        hotKeys.count(new ClientRequest.Redis(pipeline), MAP);
         hotKeys.tick(HotKeys.WINDOW_NANOS);
 
         assertThat(hotKeys.rates(HotKeys.WINDOW_NANOS))

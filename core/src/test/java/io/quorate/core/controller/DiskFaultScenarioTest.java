@@ -68,7 +68,7 @@ class DiskFaultScenarioTest {
         FakeWorker.Replica replica =
                 Objects.requireNonNull(cluster.worker(leader).replicas.get(0));
 
-        replica.damaged = true;
+        replica.corrupted = true;
         cluster.until(1_000, all -> !all.leader(0).orElse(leader).equals(leader));
         cluster.until(500, TestCluster::allWritable);
         cluster.run(20_000);
@@ -76,14 +76,16 @@ class DiskFaultScenarioTest {
         assertThat(cluster.view(0).state()).isEqualTo("under-replicated");
         assertThat(cluster.view(0).detail()).startsWith("the replica on " + leader + " is partly unreadable");
 
-        replica.damaged = false;
+        replica.corrupted = false;
         cluster.until(20_000, all -> all.leader(0).orElseThrow().equals(leader));
     }
 
     @Test
     void aLeaderWithUnreadableStateStaysWhileNoOtherReplicaCanLead() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
-        cluster.workers.values().forEach(worker -> worker.replicas.values().forEach(replica -> replica.damaged = true));
+        cluster.workers
+                .values()
+                .forEach(worker -> worker.replicas.values().forEach(replica -> replica.corrupted = true));
         cluster.run(3_000);
         long term = cluster.partition(0).term();
 

@@ -37,7 +37,7 @@ final class FakeWorker {
 
         List<Member> learners = List.of();
         boolean established;
-        boolean damaged;
+        boolean corrupted;
 
         Replica(long term) {
             this.term = term;
@@ -154,7 +154,7 @@ final class FakeWorker {
                 replica.last.index() - replica.uncommitted,
                 replica.last.index() - replica.uncommitted,
                 REPLICA_BYTES,
-                replica.damaged,
+                replica.corrupted,
                 replica.leading == null ? List.of() : peers(partition, replica, replica.leading, stage))));
         return reports;
     }

@@ -46,7 +46,7 @@ class KeyRecordsV1Test {
     @Test
     void theSameKeyInTwoSpacesIsTwoPairs() {
         KeyRecord ofClient = pair("key", 10);
-        KeyRecord idempotency = new KeyRecord(Space.IDEMPOTENCY, ofClient.key(), ofClient.record());
+        KeyRecord idempotency = new KeyRecord(Space.SYSTEM, ofClient.key(), ofClient.record());
         Bytes chunk = chunks(List.of(ofClient, idempotency), 1_000).getFirst();
         assertThat(KeyRecordsV1.read(chunk)).toIterable().containsExactly(ofClient, idempotency);
     }

@@ -80,7 +80,7 @@ final class RandomLog {
             case 3 -> new Change.Expire(values.oneOf(Space.values()), values.key());
             case 4 -> new Change.RecordOutcome(values.id(), values.record(revision, logTimeMillis));
             case 5 -> values.anyBoolean() ? new Change.Time() : new Change.Clear(ranges());
-            case 6 -> new Change.RenewSession(values.sessionId(), values.record(revision, logTimeMillis));
+            case 6 -> new Change.PutSystem(values.sessionId(), values.record(revision, logTimeMillis));
             default ->
                 new Change.Put(
                         values.key(), values.record(revision, values.anyBoolean() ? logTimeMillis : values.anyLong()));

@@ -10,7 +10,7 @@ import io.quorate.api.ValueForm;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,7 +87,7 @@ final class RandomValues {
 
     /** The ID of a session. */
     Bytes sessionId() {
-        return IdempotencyIds.ofSession(revision());
+        return SystemKeys.ofSession(revision());
     }
 
     String text() {

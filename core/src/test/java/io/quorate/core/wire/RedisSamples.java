@@ -8,10 +8,10 @@ import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
@@ -21,12 +21,12 @@ import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.SlotRecord;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.RetryRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,33 +84,33 @@ final class RedisSamples {
                         "slot-record",
                         new TreeMap<>(Map.of(
                                 "all-types",
-                                new SlotRecord(900, true, false, REPLIES),
+                                new RetryRecord(900, true, false, REPLIES),
                                 "pairs",
-                                new SlotRecord(900, true, false, PAIRS))),
-                        values -> new SlotRecord(
+                                new RetryRecord(900, true, false, PAIRS))),
+                        values -> new RetryRecord(
                                 values.below(1 << 30),
                                 values.anyBoolean(),
                                 values.anyBoolean(),
                                 values.anyBoolean()
                                         ? PAIRS
                                         : REPLIES.subList(values.below(REPLIES.size()), REPLIES.size())),
-                        RunCodecV1::encode,
-                        RunCodecV1::decodeSlot),
+                        RedisCodecV1::encode,
+                        RedisCodecV1::decodeRetryRecord),
                 new Format<>(
                         "notification-setting",
                         Map.of("expired", new KeyspaceEvents("gxE", 1_700_000_000_000L)),
                         values -> new KeyspaceEvents("K", values.below(1 << 30)),
-                        RunCodecV1::encode,
-                        RunCodecV1::decodeEvents));
+                        RedisCodecV1::encode,
+                        RedisCodecV1::decodeEvents));
     }
 
     private static LogRecord published(Bytes message, boolean isShard) {
-        Value slot = Value.raw(RunCodecV1.encode(new SlotRecord(1, false, true, List.of(Reply.ONE))), "");
+        Value slot = Value.raw(RedisCodecV1.encode(new RetryRecord(1, false, true, List.of(Reply.ONE))), "");
         List<Change> changes = List.of(
                 new Change.Publish(new Publication(KEY, message, isShard, AFTER)),
                 new Change.Publish(new Publication(Bytes.EMPTY, Bytes.EMPTY, false, Optional.empty())),
-                new Change.RenewSession(
-                        IdempotencyIds.ofSlot(-2, 3, 4), Record.of(slot, new Revision(2, 9), 1_000, 601_000)));
+                new Change.PutSystem(
+                        SystemKeys.ofRetry(-2, 3, 4), Record.of(slot, new Revision(2, 9), 1_000, 601_000)));
         return new LogRecord.EntryWritten(3, new Entry(2, 9, 2, 1_000, 8, changes));
     }
 
@@ -130,44 +130,45 @@ final class RedisSamples {
 
     private static Map<String, Message> messages() {
         Arguments get = new Arguments(List.of(Bytes.utf8("GET"), KEY));
-        List<Unit> units = List.of(Unit.of(get), new Unit(List.of(get, get), true, Map.of(KEY, new Revision(2, 9))));
-        List<RunRequest.Script> scripts = List.of(
-                new RunRequest.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1"))),
-                new RunRequest.Script(Bytes.utf8("b2"), Optional.empty()));
+        List<AtomicCommand> atomicCommands = List.of(
+                AtomicCommand.of(get), new AtomicCommand(List.of(get, get), true, Map.of(KEY, new Revision(2, 9))));
+        List<RedisBatch.Script> scripts = List.of(
+                new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1"))),
+                new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty()));
         Map<String, Message> samples = new LinkedHashMap<>();
         samples.put(
                 "read",
-                forward(new RunRequest(
+                forward(new RedisBatch(
                         3,
                         16,
                         0,
                         1 << 20,
                         false,
-                        List.of(Unit.of(get)),
+                        List.of(AtomicCommand.of(get)),
                         List.of(),
                         Optional.empty(),
                         Optional.empty())));
         samples.put(
                 "retry",
-                forward(new RunRequest(
+                forward(new RedisBatch(
                         3,
                         16,
                         255,
                         1_000,
                         true,
-                        units,
+                        atomicCommands,
                         scripts,
                         AFTER,
-                        Optional.of(new RunRequest.Attempt(-2, 3, 900, true)))));
-        samples.put("done", reply(new RunOutcome.Done(REPLIES, 2, 300, true)));
-        samples.put("not-served", reply(new RunOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
-        samples.put("unknown", reply(new RunOutcome.Unknown()));
-        samples.put("script-missing", reply(new RunOutcome.ScriptMissing()));
-        var pop = new RunRequest(
-                3, 16, 0, 1 << 20, true, List.of(Unit.of(get)), List.of(), Optional.empty(), Optional.empty());
-        samples.put("renew", forward(pop.as(new RunRequest.Wait(RunRequest.Wait.Step.RENEW, 76, 300))));
-        samples.put("blocked", reply(new RunOutcome.Blocked(300, get, true)));
-        samples.put("woken", reply(new RunOutcome.Woken()));
+                        Optional.of(new RedisBatch.Attempt(-2, 3, 900, true)))));
+        samples.put("done", reply(new RedisOutcome.Done(REPLIES, 2, 300, true)));
+        samples.put("not-served", reply(new RedisOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
+        samples.put("unknown", reply(new RedisOutcome.Unknown()));
+        samples.put("script-missing", reply(new RedisOutcome.ScriptMissing()));
+        var pop = new RedisBatch(
+                3, 16, 0, 1 << 20, true, List.of(AtomicCommand.of(get)), List.of(), Optional.empty(), Optional.empty());
+        samples.put("renew", forward(pop.as(new RedisBatch.Wait(RedisBatch.Wait.Step.RENEW, 76, 300))));
+        samples.put("blocked", reply(new RedisOutcome.Blocked(300, get, true)));
+        samples.put("woken", reply(new RedisOutcome.Woken()));
         addPubSub(samples);
         return samples;
     }
@@ -197,12 +198,12 @@ final class RedisSamples {
         return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Polled(outcome)));
     }
 
-    private static Message forward(RunRequest request) {
+    private static Message forward(RedisBatch request) {
         return new Message.Forward(
-                new ForwardedRequest(77, request.partition(), 30_000, 12, new ClientRequest.Run(request)));
+                new ForwardedRequest(77, request.partition(), 30_000, 12, new ClientRequest.Redis(request)));
     }
 
-    private static Message reply(RunOutcome outcome) {
+    private static Message reply(RedisOutcome outcome) {
         return new Message.ForwardReply(new ForwardedReply.Replied(77, new ClientReply.Executed(outcome)));
     }
 }

@@ -25,8 +25,8 @@ import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
@@ -66,7 +66,7 @@ class SampleCoverageTest {
                 ScanOutcome.class,
                 WatchOutcome.class,
                 KeyChange.class,
-                RunOutcome.class,
+                RedisOutcome.class,
                 FeedRequest.class,
                 FeedOutcome.class,
                 Reply.class,

@@ -10,13 +10,13 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.IdempotencyRecord.Status;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -84,7 +84,7 @@ final class Samples {
                 "spaces",
                 List.of(
                         new KeyRecord(Space.KEYS, Bytes.utf8("a"), JSON),
-                        new KeyRecord(Space.IDEMPOTENCY, ID, outcomeRecord())));
+                        new KeyRecord(Space.SYSTEM, ID, outcomeRecord())));
         return samples;
     }
 
@@ -162,7 +162,7 @@ final class Samples {
                         new Change.Delete(Bytes.copyOf(new byte[] {0, -1})),
                         new Change.Checksum(-2),
                         new Change.Expire(Space.KEYS, Bytes.utf8("old")),
-                        new Change.Expire(Space.IDEMPOTENCY, ID),
+                        new Change.Expire(Space.SYSTEM, ID),
                         new Change.RecordOutcome(OTHER_ID, outcomeRecord()),
                         new Change.Time()));
     }
@@ -177,8 +177,8 @@ final class Samples {
                 TIME,
                 299,
                 List.of(
-                        new Change.RecordOutcome(IdempotencyIds.ofSession(REVISION), state),
-                        new Change.RenewSession(IdempotencyIds.ofSession(new Revision(1, 2)), state)));
+                        new Change.RecordOutcome(SystemKeys.ofSession(REVISION), state),
+                        new Change.PutSystem(SystemKeys.ofSession(new Revision(1, 2)), state)));
     }
 
     static Value raw(String contentType) {

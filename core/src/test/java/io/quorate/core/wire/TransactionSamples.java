@@ -16,8 +16,8 @@ import io.quorate.core.backup.RoundId;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -26,8 +26,8 @@ import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.transaction.KeyUse;
 import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionRecord;
@@ -59,7 +59,7 @@ final class TransactionSamples {
         var slot =
                 Record.of(Value.raw(TransactionCodecV1.encode(intent), ""), new Revision(3, 12), 2_000, Record.NEVER);
         List<Change> resolved =
-                List.of(new Change.Put(KEY, RECORD), new Change.RenewSession(IdempotencyIds.ofTransaction(258), slot));
+                List.of(new Change.Put(KEY, RECORD), new Change.PutSystem(SystemKeys.ofTransaction(258), slot));
         return List.of(
                 format("transaction-message", messages(), MessageCodecV1::encode, MessageCodecV1::decode),
                 format(
@@ -110,13 +110,13 @@ final class TransactionSamples {
         }
         var write =
                 new WriteRequest(List.of(new Command.Get(KEY), new Command.Delete(Bytes.utf8("k"))), Optional.empty());
-        var run = new RunRequest(
+        var run = new RedisBatch(
                 4,
                 16,
                 0,
                 99,
                 true,
-                List.of(Unit.of(new Arguments(List.of(KEY)))),
+                List.of(AtomicCommand.of(new Arguments(List.of(KEY)))),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
@@ -125,7 +125,7 @@ final class TransactionSamples {
         var round =
                 new BackupMessage.Round(new BackupPlan("/b", 1, 2, 3), 4, ROUND, Map.of(), List.of(), List.of(), true);
         samples.put("transact", forward(new ClientRequest.Transact(write.withAcks(3), 16)));
-        samples.put("run", forward(new ClientRequest.Run(run.acrossPartitions())));
+        samples.put("run", forward(new ClientRequest.Redis(run.acrossPartitions())));
         samples.put("scan", forward(new ClientRequest.Scan(new ScanRequest(4, KEY, KEY, 1, 1, ScanDetail.KEYS), true)));
         samples.put(
                 "watched",

@@ -9,10 +9,10 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.command.LeaderCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -237,13 +237,21 @@ class BlockingTest {
         Stream.of(lines).forEach(script::run);
     }
 
-    private static RunRequest request(String line) {
+    private static RedisBatch request(String line) {
         var command =
                 new Arguments(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList());
         boolean writes =
                 LeaderCommands.find(command).map(spec -> spec.mayWrite()).orElse(true);
-        return new RunRequest(
-                0, 1, 0, 1 << 20, writes, List.of(Unit.of(command)), List.of(), Optional.empty(), Optional.empty());
+        return new RedisBatch(
+                0,
+                1,
+                0,
+                1 << 20,
+                writes,
+                List.of(AtomicCommand.of(command)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private long block(String worker, String line) {
@@ -255,7 +263,7 @@ class BlockingTest {
     }
 
     private void send(String worker, String line) {
-        cluster.submit("call", worker, new ClientRequest.Run(request(line)), TIMEOUT_NANOS);
+        cluster.submit("call", worker, new ClientRequest.Redis(request(line)), TIMEOUT_NANOS);
     }
 
     private String call(String line) {
@@ -272,9 +280,9 @@ class BlockingTest {
         if (cluster.result(name).equals("pending")) {
             return "pending";
         }
-        RunOutcome outcome = ((ClientReply.Executed) cluster.response(name)).outcome();
-        return outcome instanceof RunOutcome.Done done
-                ? RunsTest.text(done.replies().getFirst())
+        RedisOutcome outcome = ((ClientReply.Executed) cluster.response(name)).outcome();
+        return outcome instanceof RedisOutcome.Done done
+                ? RedisEvaluatorTest.text(done.replies().getFirst())
                 : outcome.toString();
     }
 }

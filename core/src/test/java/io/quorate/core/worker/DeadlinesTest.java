@@ -22,7 +22,7 @@ class DeadlinesTest {
     @Test
     void theEarliestDeadlineIsFirstAfterArbitraryRemovals() {
         Random random = new Random(3);
-        TreeMap<Long, Deadlines.Slot> there = new TreeMap<>();
+        TreeMap<Long, Deadlines.Handle> there = new TreeMap<>();
         for (long requestId = 0; requestId < 20_000; requestId++) {
             // Unique times, out of order by up to a few hundred.
             long nanos = 1_000 * (requestId + random.nextInt(300)) + requestId % 1_000;
@@ -44,7 +44,7 @@ class DeadlinesTest {
     @Test
     void equalDeadlinesAreOrderedByRequestId() {
         deadlines.add(request(2, 5));
-        Deadlines.Slot older = deadlines.add(request(1, 5));
+        Deadlines.Handle older = deadlines.add(request(1, 5));
         assertThat(deadlines.first()).extracting(first -> first.requestId).isEqualTo(1L);
         deadlines.remove(older);
         deadlines.remove(older);

@@ -12,8 +12,8 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -120,10 +120,11 @@ class FeedsTest {
     }
 
     private void send(String... words) {
-        Unit unit = Unit.of(new Arguments(Stream.of(words).map(Bytes::utf8).toList()));
-        var request =
-                new RunRequest(0, 1, 0, 1 << 20, true, List.of(unit), List.of(), Optional.empty(), Optional.empty());
-        cluster.submit("run", "w1", new ClientRequest.Run(request), 30_000 * Now.NANOS_PER_MILLI);
+        AtomicCommand atomicCommand =
+                AtomicCommand.of(new Arguments(Stream.of(words).map(Bytes::utf8).toList()));
+        var request = new RedisBatch(
+                0, 1, 0, 1 << 20, true, List.of(atomicCommand), List.of(), Optional.empty(), Optional.empty());
+        cluster.submit("run", "w1", new ClientRequest.Redis(request), 30_000 * Now.NANOS_PER_MILLI);
     }
 
     private void ask(FeedRequest request) {

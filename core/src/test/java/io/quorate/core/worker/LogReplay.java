@@ -49,12 +49,12 @@ final class LogReplay {
                     set(entry, place, Optional.empty());
                 }
                 case Change.RecordOutcome remember -> {
-                    ScenarioKey place = new ScenarioKey(Space.IDEMPOTENCY, remember.id());
+                    ScenarioKey place = new ScenarioKey(Space.SYSTEM, remember.id());
                     assertThat(state).as("remembered before").doesNotContainKey(place);
                     set(entry, place, Optional.of(remember.record()));
                 }
-                case Change.RenewSession renew -> {
-                    ScenarioKey place = new ScenarioKey(Space.IDEMPOTENCY, renew.id());
+                case Change.PutSystem renew -> {
+                    ScenarioKey place = new ScenarioKey(Space.SYSTEM, renew.id());
                     assertThat(Optional.ofNullable(state.get(place)))
                             .as("a session that has not ended")
                             .hasValueSatisfying(record -> assertThat(record.expiredAt(entry.logTimeMillis()))
@@ -84,7 +84,7 @@ final class LogReplay {
     /** How many idempotency keys and sessions there are after the whole log. */
     long idempotencyRecords() {
         return state.keySet().stream()
-                .filter(place -> place.space() == Space.IDEMPOTENCY)
+                .filter(place -> place.space() == Space.SYSTEM)
                 .count();
     }
 

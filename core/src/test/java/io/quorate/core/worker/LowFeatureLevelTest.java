@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import org.junit.jupiter.api.Test;
 
 /** Redis commands in a cluster that has the data of a release before 0.3.0. */
@@ -43,6 +43,6 @@ class LowFeatureLevelTest extends RedisScenario {
     }
 
     private String rejection() {
-        return ((RunOutcome.NotServed) ((ClientReply.Executed) cluster.response("")).outcome()).detail();
+        return ((RedisOutcome.NotServed) ((ClientReply.Executed) cluster.response("")).outcome()).detail();
     }
 }

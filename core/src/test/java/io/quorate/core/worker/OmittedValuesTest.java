@@ -46,7 +46,7 @@ class OmittedValuesTest extends RedisScenario {
     @ValueSource(booleans = {false, true})
     void otherCommandsOfTheRequestSeeTheWholeValue(boolean isEvicted) {
         store(List.of("a", "b", "c"), 2_000, isEvicted);
-        // A request that must load its slot record prefetches the keys before any command has omitted them.
+        // A request that must load its retry record prefetches the keys before any command has omitted them.
         call(1, "SET other v");
 
         assertThat(call(

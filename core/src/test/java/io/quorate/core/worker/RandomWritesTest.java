@@ -15,7 +15,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.CommandCodecV1;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -181,7 +181,7 @@ final class RandomWritesTest {
     private static boolean sameName(WriteRequest one, WriteRequest other) {
         return one.commands().equals(other.commands())
                 && number(one) == number(other)
-                && one.name().map(IdempotencyIds::of).equals(other.name().map(IdempotencyIds::of));
+                && one.name().map(SystemKeys::of).equals(other.name().map(SystemKeys::of));
     }
 
     private static long number(WriteRequest request) {

@@ -8,11 +8,11 @@ import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** Sends Redis commands to a scenario of three workers. The gateway is w3, and w1 leads. */
 abstract class RedisScenario {
     static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
-    static final ClientReply PENDING = new ClientReply.Executed(new RunOutcome.ScriptMissing());
+    static final ClientReply PENDING = new ClientReply.Executed(new RedisOutcome.ScriptMissing());
 
     final ScenarioCluster cluster = new ScenarioCluster();
     final ScenarioScript script = new ScenarioScript(cluster);
@@ -74,29 +74,29 @@ abstract class RedisScenario {
     }
 
     /** A line with semicolons is a transaction. */
-    static Unit unit(String line) {
+    static AtomicCommand atomicCommand(String line) {
         List<Arguments> commands = Stream.of(line.split(";", -1))
                 .map(command -> new Arguments(
                         Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
                 .toList();
-        return new Unit(commands, commands.size() > 1, Map.of());
+        return new AtomicCommand(commands, commands.size() > 1, Map.of());
     }
 
     void send(int database, String... lines) {
-        send(database, Stream.of(lines).map(RedisScenario::unit).toList());
+        send(database, Stream.of(lines).map(RedisScenario::atomicCommand).toList());
     }
 
-    void send(int database, List<Unit> units) {
-        var request =
-                new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
+    void send(int database, List<AtomicCommand> atomicCommands) {
+        var request = new RedisBatch(
+                0, 1, database, 1 << 20, true, atomicCommands, List.of(), Optional.empty(), Optional.empty());
         cluster.answered(0, PENDING);
         Now now = cluster.now();
         cluster.worker("w3")
                 .act(core -> core.request(
-                        ++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+                        ++requestId, new ClientRequest.Redis(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
     }
 
-    /** Like a gateway, sends the units again that the leader has not reached. */
+    /** Like a gateway, sends the atomic commands again that the leader has not reached. */
     String call(int database, String... lines) {
         List<Reply> replies = new ArrayList<>();
         while (replies.size() < lines.length) {
@@ -115,8 +115,8 @@ abstract class RedisScenario {
         return cluster.response("").equals(PENDING);
     }
 
-    RunOutcome.Done done() {
-        return (RunOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome();
+    RedisOutcome.Done done() {
+        return (RedisOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome();
     }
 
     String replies() {

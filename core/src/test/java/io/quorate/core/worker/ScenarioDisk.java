@@ -7,7 +7,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
@@ -117,7 +117,7 @@ final class ScenarioDisk {
     }
 
     /** Silently corrupts a stored record. */
-    void damage(int partition, Bytes key, Record record) {
+    void corrupt(int partition, Bytes key, Record record) {
         for (Map<Integer, Stored> state : List.of(stored, synced)) {
             Optional.ofNullable(state.get(partition))
                     .ifPresent(replica -> replica.records().put(new ScenarioKey(Space.KEYS, key), record));
@@ -125,7 +125,7 @@ final class ScenarioDisk {
     }
 
     /** Makes a stored record unreadable. */
-    void damage(Bytes key) {
+    void corrupt(Bytes key) {
         unreadable.add(new ScenarioKey(Space.KEYS, key));
     }
 
@@ -141,7 +141,7 @@ final class ScenarioDisk {
 
     Map<ScenarioKey, Record> content(int partition) {
         if (!unreadable.isEmpty()) {
-            throw new DamagedException(partition, unreadable + " does not read back", new IllegalStateException());
+            throw new CorruptionException(partition, unreadable + " does not read back", new IllegalStateException());
         }
         return records(partition);
     }

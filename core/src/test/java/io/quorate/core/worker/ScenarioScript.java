@@ -88,7 +88,7 @@ public final class ScenarioScript {
             case "clock" -> clock(words);
             case "checkpoint" -> cluster.worker(words.next()).act(core -> core.checkpoint(cluster.now()));
             case "repeat" -> repeat(words);
-            case "damage" -> damage(words);
+            case "damage" -> corrupt(words);
             case "pull" -> pull(words.next());
             case "expect" -> expectations.check(words);
             default -> throw new IllegalArgumentException("unknown command");
@@ -293,15 +293,15 @@ public final class ScenarioScript {
         cluster.repeat(from, to, snapshotsOnly);
     }
 
-    private void damage(ScenarioLine words) {
+    private void corrupt(ScenarioLine words) {
         ScenarioDisk disk = cluster.worker(words.next()).disk;
         String[] sides = words.next().split("=", 2);
         if (sides.length == 1) {
-            disk.damage(Bytes.utf8(sides[0]));
+            disk.corrupt(Bytes.utf8(sides[0]));
             return;
         }
         Record wrong = Record.of(Value.json(sides[1]), new Revision(1, 1), 0, Record.NEVER);
-        disk.damage(ScenarioCluster.PARTITION, Bytes.utf8(sides[0]), wrong);
+        disk.corrupt(ScenarioCluster.PARTITION, Bytes.utf8(sides[0]), wrong);
     }
 
     private void pull(String id) {

@@ -10,7 +10,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
 import io.quorate.core.message.ClientReply;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -29,7 +29,7 @@ final class ScenarioText {
             case ClientReply.Read(ReadOutcome outcome) -> of(outcome);
             case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);
             case ClientReply.Watched(WatchOutcome outcome, var _) -> of(outcome);
-            case ClientReply.Executed(RunOutcome outcome) -> outcome.toString();
+            case ClientReply.Executed(RedisOutcome outcome) -> outcome.toString();
             case ClientReply.Stepped stepped -> stepped.reply().toString();
             case ClientReply.Polled fed -> fed.outcome().toString();
         };

@@ -8,7 +8,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.rules.Invariants;
@@ -157,7 +157,7 @@ final class ScenarioWorker {
         try {
             Optional<Record> found = disk.read(load.partition(), load.space(), load.key());
             act(running -> running.loaded(load.partition(), load.readId(), found, now()));
-        } catch (DamagedException damaged) {
+        } catch (CorruptionException corrupted) {
             act(running -> running.loadFailed(load.partition(), load.readId(), now()));
         }
     }
@@ -249,8 +249,8 @@ final class ScenarioWorker {
             case Effect.StoreWork work -> {
                 try {
                     store(work);
-                } catch (DamagedException damaged) {
-                    act(running -> running.damaged(damaged.partition(), now()));
+                } catch (CorruptionException corrupted) {
+                    act(running -> running.corrupted(corrupted.partition(), now()));
                 }
             }
             case Effect.SyncStore sync -> {

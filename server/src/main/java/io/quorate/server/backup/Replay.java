@@ -11,10 +11,10 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.state.OpenTransactions;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
@@ -153,12 +153,12 @@ public final class Replay implements AutoCloseable {
         this.pageFile = new PageFile(scratch);
         try {
             partitions.putAll(read(catalog, point, selected, this::apply));
-            List<Integer> homes = selected.stream()
-                    .flatMap(transactions::homes)
+            List<Integer> coordinators = selected.stream()
+                    .flatMap(transactions::coordinators)
                     .distinct()
-                    .filter(home -> !partitions.containsKey(home))
+                    .filter(coordinator -> !partitions.containsKey(coordinator))
                     .toList();
-            read(catalog, point, homes, (_, _) -> {});
+            read(catalog, point, coordinators, (_, _) -> {});
             for (int number : selected) {
                 long afterEnd = point.positions().get(number).index() + 1;
                 transactions.unapplied(number).forEach(change -> apply(number, afterEnd, change));
@@ -200,10 +200,10 @@ public final class Replay implements AutoCloseable {
             found.put(number, new Partition(chain));
             archive.records(
                             chain.base(),
-                            Space.IDEMPOTENCY,
-                            IdempotencyIds.ofTransaction(0),
-                            IdempotencyIds.ofTransaction(1 << Short.SIZE))
-                    .forEach(slot -> transactions.add(number, slot.key(), slot.record()));
+                            Space.SYSTEM,
+                            SystemKeys.ofTransaction(0),
+                            SystemKeys.ofTransaction(1 << Short.SIZE))
+                    .forEach(row -> transactions.add(number, row.key(), row.record()));
         }
         Predicate<EntryRange> isNeeded = range -> found.containsKey(range.partition())
                 && found.get(range.partition()).chain.overlaps(range);

@@ -79,12 +79,12 @@ final class LogScan {
             return scanUnwritten(unused);
         }
         if (!written.equals(starts.subList(0, written.size()))) {
-            SegmentChain.Start damaged = starts.stream()
+            SegmentChain.Start corrupted = starts.stream()
                     .filter(start -> start.first() == null)
                     .findFirst()
                     .orElseThrow();
             long known = SegmentChain.firstBlock(written.getLast()).lastSequence();
-            return ScanResult.corrupt(damaged.name(), 0, null, known, "the first block of the segment is invalid");
+            return ScanResult.corrupt(corrupted.name(), 0, null, known, "the first block of the segment is invalid");
         }
         chain = new ChainReader(SegmentChain.firstBlock(written.getFirst()), visitor);
         return new SegmentChain(files, window, chain, written).read(unused);

@@ -92,7 +92,7 @@ final class PeersFile {
             return Optional.empty();
         }
         if (Files.size(file) > MAX_BYTES) {
-            throw damaged(file);
+            throw corrupted(file);
         }
         return Optional.of(decode(file, Files.readString(file, StandardCharsets.UTF_8)));
     }
@@ -111,7 +111,7 @@ final class PeersFile {
         if (lines.size() < 4
                 || end < 0
                 || !text.substring(end).strip().equals(CHECKSUM + checksum(text.substring(0, end)))) {
-            throw damaged(file);
+            throw corrupted(file);
         }
         return parse(file, lines);
     }
@@ -126,11 +126,11 @@ final class PeersFile {
             return new Membership(
                     lines.get(1).substring("group ".length()), lines.get(2).substring("self ".length()), peers);
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-            throw damaged(file);
+            throw corrupted(file);
         }
     }
 
-    private static MetadataLogException damaged(Path file) {
+    private static MetadataLogException corrupted(Path file) {
         return new MetadataLogException("File " + file
                 + " is corrupt, so the controller group of this directory is unknown. Nothing was changed."
                 + " Restore the directory from a copy.");

@@ -3,15 +3,15 @@ package io.quorate.server.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.Values;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.server.redis.command.ClientState;
@@ -77,19 +77,20 @@ final class KeyCalls {
                 && TransactionPlan.fits(
                         (arguments.count() - 1) / spec.step(),
                         parts.size(),
-                        Unit.of(arguments).bytes());
+                        AtomicCommand.of(arguments).bytes());
     }
 
     /** Returns the call that runs a command atomically. */
     Call call(Prepared.Keyed command) throws CommandException {
-        Unit unit = Unit.of(command.arguments());
-        return call(partitions(List.of(command), Set.of()), List.of(command), () -> unit);
+        AtomicCommand atomicCommand = AtomicCommand.of(command.arguments());
+        return call(partitions(List.of(command), Set.of()), List.of(command), () -> atomicCommand);
     }
 
-    /** Returns the call that runs these commands as a unit. */
-    Call call(Set<Integer> partitions, List<Prepared.Keyed> commands, Supplier<Unit> unit) throws CommandException {
+    /** Returns the call that runs these commands atomically. */
+    Call call(Set<Integer> partitions, List<Prepared.Keyed> commands, Supplier<AtomicCommand> atomicCommand)
+            throws CommandException {
         Call.Kind kind = Call.Kind.READ;
-        List<RunRequest.Script> scripts = new ArrayList<>(0);
+        List<RedisBatch.Script> scripts = new ArrayList<>(0);
         for (Prepared.Keyed command : commands) {
             command.script().filter(script -> !scripts.contains(script)).ifPresent(scripts::add);
             if (command.spec().family() == CommandFamily.PUBSUB) {
@@ -115,13 +116,13 @@ final class KeyCalls {
                 client.caller(),
                 kind,
                 scripts,
-                unit,
+                atomicCommand,
                 partitions.size() > 1);
     }
 
     /**
-     * Returns the partitions of the watched keys and of the commands' keys, that of the first key first. Without keys, a message
-     * goes to the partition of its channel, and anything else to partition 0.
+     * Returns the partitions of the watched keys and of the commands' keys, that of the first key first. Without keys,
+     * a message goes to the partition of its channel, and anything else to partition 0.
      */
     Set<Integer> partitions(List<Prepared.Keyed> commands, Set<Integer> watched) throws CommandException {
         Partitioning partitioning = cluster.requirePartitioning();
@@ -190,14 +191,14 @@ final class KeyCalls {
             List<Bytes> args = new ArrayList<>(List.of(arguments.at(0)));
             part.indexes.forEach(
                     index -> args.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
-            Unit unit = Unit.of(new Arguments(args));
+            AtomicCommand atomicCommand = AtomicCommand.of(new Arguments(args));
             Call call = new Call(
                     part.partition,
                     client.database(),
                     client.caller(),
                     kind,
                     List.of(),
-                    () -> aggregator.hasFailed() ? Unit.EMPTY : unit);
+                    () -> aggregator.hasFailed() ? AtomicCommand.EMPTY : atomicCommand);
             queues.add(call, reply -> aggregator.add(part.indexes, reply));
         }
     }

@@ -3,11 +3,11 @@ package io.quorate.server.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.Preparation;
@@ -93,8 +93,8 @@ final class Transactions {
         ClientState.Watched watched = client.watched();
         calls.partitions(List.of(command), watched.partitions());
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
-        Unit unit = Unit.of(command.arguments());
-        List<Bytes> keys = LeaderCommands.storedKeys(unit, client.database());
+        AtomicCommand atomicCommand = AtomicCommand.of(command.arguments());
+        List<Bytes> keys = LeaderCommands.storedKeys(atomicCommand, client.database());
         if (!watched.add(partitions, keys)) {
             throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys");
         }
@@ -102,7 +102,7 @@ final class Transactions {
             watched.fail();
             throw new CommandException(NO_MEMORY);
         }
-        Call call = calls.call(partitions, List.of(command), () -> unit);
+        Call call = calls.call(partitions, List.of(command), () -> atomicCommand);
         return callback -> queues.add(call, reply -> {
             if (!(reply instanceof Reply.Array(List<Reply> numbers))) {
                 watched.fail();
@@ -149,7 +149,9 @@ final class Transactions {
         Call call = calls.call(
                 calls.partitions(keyed, watched.partitions()),
                 keyed,
-                () -> watched.hasFailed() ? Unit.EMPTY : new Unit(arguments, true, watched.revisions()));
+                () -> watched.hasFailed()
+                        ? AtomicCommand.EMPTY
+                        : new AtomicCommand(arguments, true, watched.revisions()));
         return callback -> queues.add(call, reply -> {
             if (watched.hasFailed()) {
                 callback.accept(Errors.failure(Errors.ABORTED));

@@ -7,7 +7,7 @@
  * <p>Each package depends only on the preceding ones: {@code protocol}, {@code execution}, {@code command}, this one.
  *
  * <p>Clients share the worker. {@code CommandPermits} limits the time that the gateway spends on them,
- * {@code RunScheduler} the work of leaders in one iteration, and {@code ClientMemory} their buffers (ADR 50).
+ * {@code RedisScheduler} the work of leaders in one iteration, and {@code ClientMemory} their buffers (ADR 50).
  * {@code core.redis} traces a command from here to the log.
  */
 @NullMarked

@@ -2,7 +2,7 @@ package io.quorate.server.store;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import java.nio.file.Path;
 import java.util.Comparator;
 
@@ -21,13 +21,13 @@ public record SpaceKey(Space space, Bytes key) implements Comparable<SpaceKey> {
         return switch (space) {
             case KEYS -> "key " + key;
             case PAGES -> "collection page " + key;
-            case IDEMPOTENCY -> "idempotency key " + key;
+            case SYSTEM -> "idempotency key " + key;
         };
     }
 
     /** Returns the exception for an unreadable record at this key. */
-    public DamagedException damaged(Path directory, int partition, Exception why) {
-        return new DamagedException(
+    public CorruptionException corrupted(Path directory, int partition, Exception why) {
+        return new CorruptionException(
                 partition, "cannot read the record of " + this + " in " + directory + ": " + why.getMessage(), why);
     }
 }

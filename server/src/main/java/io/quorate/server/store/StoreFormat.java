@@ -32,10 +32,10 @@ public final class StoreFormat {
         try {
             Checksum.check(encoded);
         } catch (MalformedException e) {
-            throw damaged(directory, "invalid format record", e);
+            throw corrupted(directory, "invalid format record", e);
         }
         if (encoded.length() != SIZE_BYTES || encoded.at(0) == 0) {
-            throw damaged(directory, "invalid format record", null);
+            throw corrupted(directory, "invalid format record", null);
         }
     }
 
@@ -45,8 +45,8 @@ public final class StoreFormat {
                         + ". Nothing was changed. Start a newer release, or use a different DATA_DIR.");
     }
 
-    public static StoreDamagedException damaged(Path directory, String what, @Nullable Exception cause) {
-        return new StoreDamagedException(
+    public static CorruptStoreException corrupted(Path directory, String what, @Nullable Exception cause) {
+        return new CorruptStoreException(
                 "The store in " + directory + " is corrupt: " + what
                         + (cause == null ? "" : " (" + cause.getMessage() + ")") + ".",
                 cause);

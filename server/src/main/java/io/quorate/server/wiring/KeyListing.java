@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
@@ -32,8 +32,8 @@ public final class KeyListing {
         ranges.forEach((partition, range) -> {
             try {
                 listing.add(partition, range);
-            } catch (DamagedException damage) {
-                // A damaged replica serves nothing until it is repaired from its leader.
+            } catch (CorruptionException corruption) {
+                // A corrupted replica serves nothing until it is repaired from its leader.
                 return;
             }
         });

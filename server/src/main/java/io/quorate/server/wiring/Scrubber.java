@@ -2,7 +2,7 @@ package io.quorate.server.wiring;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.ReplicaMeta;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ public final class Scrubber {
     private static final long INTERVAL_MILLIS = 3_600_000;
 
     private final KeyValueStore store;
-    private final Consumer<DamagedException> onDamaged;
+    private final Consumer<CorruptionException> onCorrupted;
     private final Clock clock;
     private final ScheduledExecutorService executor;
     private final Deque<Integer> remaining = new ArrayDeque<>();
@@ -41,9 +41,9 @@ public final class Scrubber {
     private final AtomicLong bytes = new AtomicLong();
     private volatile long completedMillis;
 
-    public Scrubber(String name, KeyValueStore store, Consumer<DamagedException> onDamaged, Clock clock) {
+    public Scrubber(String name, KeyValueStore store, Consumer<CorruptionException> onCorrupted, Clock clock) {
         this.store = store;
-        this.onDamaged = onDamaged;
+        this.onCorrupted = onCorrupted;
         this.clock = clock;
         this.executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name(name + "-scrub").factory());
@@ -92,8 +92,8 @@ public final class Scrubber {
             records = isScrubbingPages
                     ? store.pagesFrom(partition, from, BATCH_RECORDS)
                     : store.recordsFrom(partition, from, BATCH_RECORDS);
-        } catch (DamagedException damage) {
-            onDamaged.accept(damage);
+        } catch (CorruptionException corruption) {
+            onCorrupted.accept(corruption);
             isScrubbingPages = true;
         }
         if (records.isEmpty()) {

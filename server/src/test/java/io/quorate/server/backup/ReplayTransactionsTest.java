@@ -13,8 +13,8 @@ import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.KeyRecordsV1;
@@ -50,12 +50,7 @@ class ReplayTransactionsTest {
                 List.of(new Change.Put(KEY, record(Bytes.utf8("new"), intentIndex))));
         Bytes encoded = TransactionCodecV1.encode(new TransactionRecord.Decision(ID, Map.of(1, changes)));
         return new Entry(
-                1,
-                index,
-                1,
-                0,
-                1,
-                List.of(new Change.RenewSession(IdempotencyIds.ofTransaction(0), record(encoded, index))));
+                1, index, 1, 0, 1, List.of(new Change.PutSystem(SystemKeys.ofTransaction(0), record(encoded, index))));
     }
 
     private static BackupFile fullBackup(Archive archive, int partition, Stream<KeyRecordsV1.KeyRecord> records) {
@@ -83,10 +78,10 @@ class ReplayTransactionsTest {
         Bytes intent = TransactionCodecV1.encode(new TransactionRecord.Intent(ID, List.of(), List.of(KEY)));
         Stream<KeyRecordsV1.KeyRecord> records = Stream.of(
                         Stream.of(new KeyRecordsV1.KeyRecord(Space.KEYS, KEY, record(Bytes.utf8("old"), 1))),
-                        padding(Space.IDEMPOTENCY, "A"),
+                        padding(Space.SYSTEM, "A"),
                         Stream.of(new KeyRecordsV1.KeyRecord(
-                                Space.IDEMPOTENCY, IdempotencyIds.ofTransaction(0), record(intent, 5))),
-                        padding(Space.IDEMPOTENCY, "Z"))
+                                Space.SYSTEM, SystemKeys.ofTransaction(0), record(intent, 5))),
+                        padding(Space.SYSTEM, "Z"))
                 .flatMap(each -> each);
         Spool spool = new Spool(directory, BackupSecrets.NONE, Long.MAX_VALUE, 0);
         spool.add(0, decision(6, 5));

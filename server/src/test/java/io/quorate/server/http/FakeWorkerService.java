@@ -27,9 +27,9 @@ import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -183,8 +183,8 @@ final class FakeWorkerService implements WorkerService {
     }
 
     @Override
-    public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
-        callback.accept(new RunOutcome.Done(List.of(Reply.NULL), 0, 0, false));
+    public void run(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
+        callback.accept(new RedisOutcome.Done(List.of(Reply.NULL), 0, 0, false));
     }
 
     private void scan(ScanRequest request, Consumer<ScanOutcome> callback) {

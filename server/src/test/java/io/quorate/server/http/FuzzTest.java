@@ -133,7 +133,7 @@ class FuzzTest {
 
     private static void fuzz(int port, Random random) throws IOException {
         for (int i = 0; i < REQUESTS; i++) {
-            byte[] request = damaged(request(random), random).getBytes(StandardCharsets.ISO_8859_1);
+            byte[] request = corrupted(request(random), random).getBytes(StandardCharsets.ISO_8859_1);
             String responses = responses(port, request);
             assertThat(FAILURE.matcher(responses).find())
                     .as(() -> "request " + new String(request, StandardCharsets.ISO_8859_1) + " answered " + responses)
@@ -170,18 +170,18 @@ class FuzzTest {
     }
 
     /** Leaves half of the requests intact. */
-    private static String damaged(String request, Random random) {
-        StringBuilder damaged = new StringBuilder(request);
+    private static String corrupted(String request, Random random) {
+        StringBuilder corrupted = new StringBuilder(request);
         for (int wounds = random.nextInt(2) * (1 + random.nextInt(6)); wounds > 0; wounds--) {
-            int at = random.nextInt(damaged.length());
+            int at = random.nextInt(corrupted.length());
             switch (random.nextInt(4)) {
-                case 0 -> damaged.setCharAt(at, (char) random.nextInt(256));
-                case 1 -> damaged.insert(at, (char) random.nextInt(256));
-                case 2 -> damaged.deleteCharAt(at).append(' ');
-                default -> damaged.setLength(Math.max(1, at));
+                case 0 -> corrupted.setCharAt(at, (char) random.nextInt(256));
+                case 1 -> corrupted.insert(at, (char) random.nextInt(256));
+                case 2 -> corrupted.deleteCharAt(at).append(' ');
+                default -> corrupted.setLength(Math.max(1, at));
             }
         }
-        return damaged.toString();
+        return corrupted.toString();
     }
 
     private static String any(List<String> choices, Random random) {

@@ -197,8 +197,8 @@ class HeartbeatHttpTest {
                 "\"reports\":[~\"reports\":[[",
                 "\"full\":false~\"full\":\"perhaps\"",
             })
-    void anInvalidHeartbeatIsRejected(String damage) throws IOException {
-        String[] parts = damage.split("~", -1);
+    void anInvalidHeartbeatIsRejected(String corruption) throws IOException {
+        String[] parts = corruption.split("~", -1);
         String good = json(ClusterSamples.heartbeat("w1"));
         assertThat(good).contains(parts[0]);
         ReceivedResponse refused = sendBody(port, "POST", "/heartbeat", good.replace(parts[0], parts[1]), JSON);

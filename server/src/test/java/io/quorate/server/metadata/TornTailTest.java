@@ -130,9 +130,9 @@ class TornTailTest {
     void anInvalidEntryWithAllItsSectorsIsCorrupt() throws IOException {
         byte[] file = written(300, 2 * SECTOR);
         for (int at = lastEntryAt; at < end; at++) {
-            byte[] damaged = file.clone();
-            damaged[at] ^= (byte) (1 << random.nextInt(8));
-            assertRejected(damaged);
+            byte[] corrupted = file.clone();
+            corrupted[at] ^= (byte) (1 << random.nextInt(8));
+            assertRejected(corrupted);
         }
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
 import io.quorate.core.log.Publication;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -43,7 +43,7 @@ class CommandDispatcherTest {
     void aPipelineTravelsAsOneRequestForEachPartition() {
         connection.send("SET a 1", "SET d 5", "INCR a", "PING", "INCR d", "GET a");
         assertThat(connection.replies()).isEqualTo("+OK +OK :2 +PONG :6 $1 2");
-        assertThat(cluster.runs).map(run -> run.units().size()).containsExactly(3, 2);
+        assertThat(cluster.runs).map(run -> run.atomicCommands().size()).containsExactly(3, 2);
     }
 
     @Test
@@ -51,7 +51,7 @@ class CommandDispatcherTest {
         cluster.unitsPerRun = 2;
         connection.send("INCR a", "INCR a", "INCR a", "INCR a", "INCR a");
         assertThat(connection.replies()).isEqualTo(":1 :2 :3 :4 :5");
-        assertThat(cluster.runs).map(run -> run.units().size()).containsExactly(5, 3, 1);
+        assertThat(cluster.runs).map(run -> run.atomicCommands().size()).containsExactly(5, 3, 1);
     }
 
     @Test
@@ -72,7 +72,7 @@ class CommandDispatcherTest {
 
     @Test
     void anErrorOfAScriptDoesNotBecomeAMetricLabel() {
-        cluster.nextRuns.add(new RunOutcome.Done(List.of(new Reply.ErrorReply("user7")), 0, 0, false));
+        cluster.nextRuns.add(new RedisOutcome.Done(List.of(new Reply.ErrorReply("user7")), 0, 0, false));
         assertThat(connection.call("GET a")).isEqualTo("-user7");
         assertThat(connection.metered).containsExactly("string err");
     }

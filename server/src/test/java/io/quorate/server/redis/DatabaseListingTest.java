@@ -13,7 +13,7 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Errors;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.server.redis.command.ClientRegistry;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,9 +140,9 @@ class DatabaseListingTest {
     @Test
     void aFailedFlushIsReported() {
         in(1, "SET a v");
-        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
-        cluster.nextRuns.add(new RunOutcome.Unknown());
-        cluster.nextRuns.add(new RunOutcome.Done(List.of(Errors.failure("NOPERM no")), 0, 0, false));
+        cluster.nextRuns.add(new RedisOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
+        cluster.nextRuns.add(new RedisOutcome.Unknown());
+        cluster.nextRuns.add(new RedisOutcome.Done(List.of(Errors.failure("NOPERM no")), 0, 0, false));
         assertThat(connection.call("FLUSHDB")).startsWith("-NOREPLICAS");
         assertThat(connection.call("FLUSHDB")).startsWith("-UNKNOWN");
         assertThat(connection.call("FLUSHDB")).isEqualTo("-NOPERM no");

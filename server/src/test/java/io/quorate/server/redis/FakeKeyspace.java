@@ -35,15 +35,15 @@ import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
@@ -51,7 +51,7 @@ import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.ItemResultsV1;
-import io.quorate.core.wire.RunCodecV1;
+import io.quorate.core.wire.RedisCodecV1;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -81,18 +81,18 @@ final class FakeKeyspace implements WorkerService {
     /** If set, scans wait here until they are run. */
     Optional<Deque<Runnable>> heldScans = Optional.empty();
 
-    final List<RunRequest> runs = new ArrayList<>();
+    final List<RedisBatch> runs = new ArrayList<>();
 
     /** Outcomes to return in place of executing the next Redis requests. */
-    final Deque<RunOutcome> nextRuns = new ArrayDeque<>();
+    final Deque<RedisOutcome> nextRuns = new ArrayDeque<>();
 
     /** The committed messages, in order. */
     final List<Publication> published = new ArrayList<>();
 
     final Map<Integer, KeyspaceEvents> events = new TreeMap<>();
 
-    /** After how many units a request ends. */
-    int unitsPerRun = RunRequest.MAX_UNITS;
+    /** After how many atomic commands a request ends. */
+    int unitsPerRun = RedisBatch.MAX_COMMANDS;
 
     /** The keys in all pages so far. */
     long scanned;
@@ -215,28 +215,28 @@ final class FakeKeyspace implements WorkerService {
     }
 
     @Override
-    public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+    public void run(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
         runs.add(request);
-        RunOutcome planned = nextRuns.pollFirst();
+        RedisOutcome planned = nextRuns.pollFirst();
         response(() -> callback.accept(planned == null ? done(request) : planned));
     }
 
     /** A command that finds nothing waits until it is unblocked, and then reports {@link #WAITED_NANOS}. */
     @Override
-    public BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
-        RunOutcome.Done done = done(request);
+    public BlockedCommand block(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
+        RedisOutcome.Done done = done(request);
         if (!BlockingCommand.isNullReply(done.replies().getFirst())) {
             callback.accept(done);
         }
         AtomicBoolean isUnblocked = new AtomicBoolean();
         return _ -> {
             if (!isUnblocked.getAndSet(true)) {
-                callback.accept(new RunOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, WAITED_NANOS));
+                callback.accept(new RedisOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, WAITED_NANOS));
             }
         };
     }
 
-    private RunOutcome.Done done(RunRequest request) {
+    private RedisOutcome.Done done(RedisBatch request) {
         Map<Bytes, ScriptEngine.Program> programs = new TreeMap<>();
         request.scripts()
                 .forEach(script -> programs.put(
@@ -247,13 +247,13 @@ final class FakeKeyspace implements WorkerService {
         List<Reply> replies = new ArrayList<>();
         long before = index;
         long publishedIndex = 0;
-        for (Unit unit :
-                request.units().subList(0, Math.min(unitsPerRun, request.units().size()))) {
-            Optional<KeyspaceEvents> offered = KeyspaceEvents.offeredBy(unit);
+        for (AtomicCommand atomicCommand : request.atomicCommands()
+                .subList(0, Math.min(unitsPerRun, request.atomicCommands().size()))) {
+            Optional<KeyspaceEvents> offered = KeyspaceEvents.offeredBy(atomicCommand);
             KeyspaceEvents current = events.getOrDefault(request.partition(), KeyspaceEvents.NONE);
             if (offered.isPresent()) {
                 events.put(request.partition(), offered.get().supersedes(current) ? offered.get() : current);
-                replies.add(new Reply.Bulk(RunCodecV1.encode(current)));
+                replies.add(new Reply.Bulk(RedisCodecV1.encode(current)));
                 continue;
             }
             var context = new Keyspace.Context(
@@ -263,7 +263,7 @@ final class FakeKeyspace implements WorkerService {
                     current,
                     RedisEnvironment.NONE);
             Keyspace keyspace = new Keyspace(context, new Stored());
-            replies.add(new Interpreter(keyspace, scope).run(unit));
+            replies.add(new Interpreter(keyspace, scope).run(atomicCommand));
             if (!keyspace.budget().isExceeded()) {
                 index += keyspace.cleared().isEmpty() ? 0 : 1;
                 records.keySet()
@@ -281,7 +281,7 @@ final class FakeKeyspace implements WorkerService {
                 }
             }
         }
-        return new RunOutcome.Done(replies, index > before ? acks : 0, publishedIndex, false);
+        return new RedisOutcome.Done(replies, index > before ? acks : 0, publishedIndex, false);
     }
 
     /** Never drops pages. */

@@ -6,7 +6,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.AccessService;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.FlushCommand;
 import io.quorate.server.redis.execution.RedisSettings;
@@ -140,6 +140,6 @@ class FlushCommandTest {
         store("k", 500);
         assertThat(connection.call(line)).isEqualTo("+OK");
         assertThat(cluster.records).isEmpty();
-        assertThat(cluster.runs).map(RunRequest::partition).containsExactlyInAnyOrderElementsOf(PARTITIONS);
+        assertThat(cluster.runs).map(RedisBatch::partition).containsExactlyInAnyOrderElementsOf(PARTITIONS);
     }
 }

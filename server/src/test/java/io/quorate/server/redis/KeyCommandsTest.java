@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
 import io.quorate.core.port.AccessService;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ScanPositions;
@@ -30,11 +30,11 @@ class KeyCommandsTest {
     @Test
     void aMultiKeyCommandIsSplitOnlyBeyondTheLimitsOfATransaction() {
         assertThat(connection.call("MGET " + keys(TransactionPlan.MAX_KEYS))).startsWith("*1024 ");
-        assertThat(cluster.runs).singleElement().matches(RunRequest::spansPartitions);
+        assertThat(cluster.runs).singleElement().matches(RedisBatch::spansPartitions);
         cluster.runs.clear();
         assertThat(connection.call("MGET " + keys(TransactionPlan.MAX_KEYS + 1)))
                 .startsWith("*1025 ");
-        assertThat(cluster.runs).hasSize(FakeKeyspace.PARTITIONS).noneMatch(RunRequest::spansPartitions);
+        assertThat(cluster.runs).hasSize(FakeKeyspace.PARTITIONS).noneMatch(RedisBatch::spansPartitions);
     }
 
     @Test
@@ -58,14 +58,14 @@ class KeyCommandsTest {
                 IntStream.range(0, 20_000).mapToObj(i -> "{t}" + i + " v").collect(Collectors.joining(" "));
         assertThat(connection.call("MSET " + pairs)).isEqualTo("+OK");
         assertThat(cluster.records).hasSize(20_000);
-        assertThat(cluster.runs.getFirst().units()).hasSizeGreaterThan(1);
+        assertThat(cluster.runs.getFirst().atomicCommands()).hasSizeGreaterThan(1);
         assertThat(connection.call("MSET {t}a 1 {t}a 2")).isEqualTo("+OK");
         assertThat(cluster.text("{t}a")).isEqualTo("2");
     }
 
     @Test
     void aFailureOfOnePartitionFailsTheCommand() {
-        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
+        cluster.nextRuns.add(new RedisOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
         assertThat(connection.call("DEL " + keys(20))).isEqualTo("-NOREPLICAS two are away");
     }
 

@@ -2,7 +2,7 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -47,7 +47,7 @@ class NotificationConfigTest {
     void aSettingThatDidNotReachEveryPartitionIsNotShown() {
         cluster.held = Optional.of(steps);
         connection.send(SET + "Ex");
-        cluster.nextRuns.add(new RunOutcome.Unknown());
+        cluster.nextRuns.add(new RedisOutcome.Unknown());
         runSteps();
         assertThat(connection.replies()).startsWith("-TRYAGAIN partition 15 ");
         assertThat(call(GET)).endsWith(" $0");

@@ -3,8 +3,8 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.stream.IntStream;
@@ -68,7 +68,7 @@ class TransactionsTest {
 
     @Test
     void aFailedWatchAbortsTheTransaction() {
-        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_LEADER, "nobody leads"));
+        cluster.nextRuns.add(new RedisOutcome.NotServed(Problem.NO_LEADER, "nobody leads"));
         assertThat(connection.call("WATCH k")).isEqualTo("-NOREPLICAS nobody leads");
         assertThat(together("SET k 3")).startsWith("-EXECABORT ");
         assertThat(cluster.records).isEmpty();
@@ -100,8 +100,8 @@ class TransactionsTest {
         connection.call("MULTI");
         connection.call("SET k0 v");
         assertThat(connection.call("EXEC")).isEqualTo("*1 +OK");
-        assertThat(cluster.runs).hasSize(2).allMatch(RunRequest::spansPartitions);
-        assertThat(cluster.runs.getLast().units().getFirst().watched()).hasSize(5);
+        assertThat(cluster.runs).hasSize(2).allMatch(RedisBatch::spansPartitions);
+        assertThat(cluster.runs.getLast().atomicCommands().getFirst().watched()).hasSize(5);
     }
 
     @Test
@@ -170,9 +170,9 @@ class TransactionsTest {
 
     @Test
     void theOutcomeOfATransactionIsReported() {
-        cluster.nextRuns.add(new RunOutcome.Unknown());
+        cluster.nextRuns.add(new RedisOutcome.Unknown());
         assertThat(together("SET k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
-        cluster.nextRuns.add(new RunOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
+        cluster.nextRuns.add(new RedisOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
         assertThat(together("SET k v")).isEqualTo("-NOREPLICAS two are away");
     }
 

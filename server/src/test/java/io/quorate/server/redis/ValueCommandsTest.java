@@ -8,7 +8,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,7 +164,7 @@ class ValueCommandsTest {
     @CsvSource({"NO_LEADER, NOREPLICAS", "MISDIRECTED, TRYAGAIN", "DISK_FULL, MISCONF", "NOT_READY, LOADING"})
     void aRejectedWriteHasTheErrorPrefixOfItsProblem(Problem problem, String word) {
         cluster.nextWrites.add(new Outcome.NotApplied(problem, "for a reason"));
-        cluster.nextRuns.add(new RunOutcome.NotServed(problem, "for a reason"));
+        cluster.nextRuns.add(new RedisOutcome.NotServed(problem, "for a reason"));
         assertThat(connection.call("SET k v")).isEqualTo("-" + word + " for a reason");
         assertThat(connection.metered).containsExactly("string " + word.toLowerCase(java.util.Locale.ROOT));
     }
@@ -172,10 +172,10 @@ class ValueCommandsTest {
     @Test
     void anUnknownOutcomeIsNotReportedAsAFailure() {
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
-        cluster.nextRuns.add(new RunOutcome.Unknown());
+        cluster.nextRuns.add(new RedisOutcome.Unknown());
         assertThat(connection.call("INCR n")).isEqualTo("-UNKNOWN the write may or may not have been applied");
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
-        cluster.nextRuns.add(new RunOutcome.Unknown());
+        cluster.nextRuns.add(new RedisOutcome.Unknown());
         assertThat(connection.call("APPEND k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.server.http.Waiting;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.vertx.core.Context;
@@ -163,7 +163,7 @@ class WorkerRedisTest {
                 assertThat(receive(socket, responses.length())).isEqualTo(responses);
             }
             vertx.cancelTimer(pump);
-            assertThat(cluster.runs).flatMap(RunRequest::units).hasSize(24);
+            assertThat(cluster.runs).flatMap(RedisBatch::atomicCommands).hasSize(24);
             assertThat(mostUnderWay).hasPositiveValue().hasValueLessThanOrEqualTo(6);
         }
     }

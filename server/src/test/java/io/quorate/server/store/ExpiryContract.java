@@ -35,7 +35,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     private static Due remembered(String id, long expiresMillis) {
-        return new Due(Space.IDEMPOTENCY, key(id), expiresMillis);
+        return new Due(Space.SYSTEM, key(id), expiresMillis);
     }
 
     @Test

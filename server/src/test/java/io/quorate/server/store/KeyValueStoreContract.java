@@ -114,13 +114,13 @@ public abstract class KeyValueStoreContract extends PageContract {
 
             assertThat(content(store, 5)).isEqualTo(Map.of(key("b"), record(2, "new"), key("c"), record(2, "three")));
             assertThat(store.read(5, Space.KEYS, key("a"))).isEmpty();
-            assertThat(store.read(5, Space.IDEMPOTENCY, key("id"))).contains(record(1, "done"));
+            assertThat(store.read(5, Space.SYSTEM, key("id"))).contains(record(1, "done"));
             assertThat(content(store, 4)).isEqualTo(Map.of(key("n"), record(1, "neighbour")));
             assertThat(chunks(before))
                     .isEqualTo(chunksOfAll(Map.of(
                             new SpaceKey(Space.KEYS, key("a")), record(1, "one"),
                             new SpaceKey(Space.KEYS, key("b")), record(1, "two"),
-                            new SpaceKey(Space.IDEMPOTENCY, key("id")), record(1, "done"))));
+                            new SpaceKey(Space.SYSTEM, key("id")), record(1, "done"))));
         }
         store.sync();
         crash();

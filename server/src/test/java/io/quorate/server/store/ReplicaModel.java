@@ -100,9 +100,8 @@ final class ReplicaModel {
 
     private ReplicaMeta next(int generation, boolean present, NavigableMap<SpaceKey, Record> after) {
         int index = steps.size() + 1;
-        long remembered = after.keySet().stream()
-                .filter(at -> at.space() == Space.IDEMPOTENCY)
-                .count();
+        long remembered =
+                after.keySet().stream().filter(at -> at.space() == Space.SYSTEM).count();
         return new ReplicaMeta(
                 partition, generation, present, 1, new LogPosition(1, index), index, Math.toIntExact(remembered));
     }
@@ -116,7 +115,7 @@ final class ReplicaModel {
     }
 
     private SpaceKey randomKey() {
-        Space space = random.nextInt(3) == 0 ? Space.IDEMPOTENCY : Space.KEYS;
+        Space space = random.nextInt(3) == 0 ? Space.SYSTEM : Space.KEYS;
         return new SpaceKey(space, StoreSamples.key("p" + partition + "-" + random.nextInt(KEYS)));
     }
 
@@ -179,7 +178,7 @@ final class ReplicaModel {
         content.forEach((at, record) ->
                 assertThat(store.read(partition, at.space(), at.key())).contains(record));
         assertThat(StoreSamples.ofClients(StoreSamples.content(store, partition)))
-                .isEqualTo(content.headMap(new SpaceKey(Space.IDEMPOTENCY, Bytes.EMPTY)));
+                .isEqualTo(content.headMap(new SpaceKey(Space.SYSTEM, Bytes.EMPTY)));
         assertThat(store.digest(partition)).isEqualTo(StoreSamples.digest(content));
         for (int millis = 0; millis <= MAX_EXPIRY_MILLIS; millis += MAX_EXPIRY_MILLIS / 4) {
             Expiries expected = StoreSamples.expiries(content, millis, EXPIRED_AT_ONCE);

@@ -42,22 +42,22 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     private static SpaceKey remembered(String id) {
-        return new SpaceKey(Space.IDEMPOTENCY, key(id));
+        return new SpaceKey(Space.SYSTEM, key(id));
     }
 
     @Test
     void theSameKeyInTwoSpacesIsTwoRecords() {
         store.write(meta(5, 0, 2, 1), List.of(put("a", ONE), remember("a", TWO)));
         assertThat(store.read(5, Space.KEYS, key("a"))).contains(ONE);
-        assertThat(store.read(5, Space.IDEMPOTENCY, key("a"))).contains(TWO);
+        assertThat(store.read(5, Space.SYSTEM, key("a"))).contains(TWO);
 
         store.write(meta(5, 0, 3, 1), List.of(delete("a")));
         assertThat(store.read(5, Space.KEYS, key("a"))).isEmpty();
-        assertThat(store.read(5, Space.IDEMPOTENCY, key("a"))).contains(TWO);
+        assertThat(store.read(5, Space.SYSTEM, key("a"))).contains(TWO);
 
         store.write(meta(5, 0, 4, 0), List.of(put("a", ONE), forget("a"), forget("never")));
         assertThat(store.read(5, Space.KEYS, key("a"))).contains(ONE);
-        assertThat(store.read(5, Space.IDEMPOTENCY, key("a"))).isEmpty();
+        assertThat(store.read(5, Space.SYSTEM, key("a"))).isEmpty();
     }
 
     @Test
@@ -139,7 +139,7 @@ abstract class SpaceContract extends StoreFixture {
         assertThat(everything(store, 2)).isEqualTo(Map.of(ofClient("p2"), ONE));
         assertThat(everything(store, 3)).isEmpty();
         for (int partition = 1; partition <= 3; partition++) {
-            assertThat(store.read(partition, Space.IDEMPOTENCY, key("i"))).isEmpty();
+            assertThat(store.read(partition, Space.SYSTEM, key("i"))).isEmpty();
         }
     }
 
@@ -161,7 +161,7 @@ abstract class SpaceContract extends StoreFixture {
             List<StoredChange> changes = new ArrayList<>();
             for (int i = 0; i < each; i++) {
                 Optional<Record> record = i % 4 == round ? Optional.of(record(i, "v" + round)) : Optional.empty();
-                changes.add(new StoredChange(Space.IDEMPOTENCY, id(i), record));
+                changes.add(new StoredChange(Space.SYSTEM, id(i), record));
             }
             store.write(meta(5, 0, round + 1, each / 4), changes);
         }
@@ -170,7 +170,7 @@ abstract class SpaceContract extends StoreFixture {
 
         NavigableMap<SpaceKey, Record> last = new TreeMap<>();
         for (int i = 3; i < each; i += 4) {
-            last.put(new SpaceKey(Space.IDEMPOTENCY, id(i)), record(i, "v3"));
+            last.put(new SpaceKey(Space.SYSTEM, id(i)), record(i, "v3"));
         }
         assertThat(everything(store, 5)).isEqualTo(last);
     }

@@ -80,11 +80,11 @@ public final class StoreSamples {
     }
 
     public static StoredChange remember(String id, Record record) {
-        return new StoredChange(Space.IDEMPOTENCY, key(id), Optional.of(record));
+        return new StoredChange(Space.SYSTEM, key(id), Optional.of(record));
     }
 
     static StoredChange forget(String id) {
-        return new StoredChange(Space.IDEMPOTENCY, key(id), Optional.empty());
+        return new StoredChange(Space.SYSTEM, key(id), Optional.empty());
     }
 
     public static Bytes pagesId(String databasePrefix, int serial) {

@@ -31,7 +31,7 @@ class StoreTransferTest {
     private static NavigableMap<SpaceKey, Record> records() {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         for (int i = 0; i < RECORDS; i++) {
-            Space space = i % 3 == 0 ? Space.IDEMPOTENCY : Space.KEYS;
+            Space space = i % 3 == 0 ? Space.SYSTEM : Space.KEYS;
             long expiresMillis = i % 4 == 0 ? Record.NEVER : (i * 37) % 101;
             records.put(new SpaceKey(space, key("k" + i / 2)), expiring(i, "value", expiresMillis));
         }

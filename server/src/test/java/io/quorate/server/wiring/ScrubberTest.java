@@ -39,20 +39,21 @@ class ScrubberTest {
 
     @Test
     void aScrubReadsEverythingAtALimitedRateAndReportsDamage(@TempDir Path directory) throws Exception {
-        List<Integer> damaged = new ArrayList<>();
+        List<Integer> corrupted = new ArrayList<>();
         try (JsonStore store = JsonStore.open(directory)) {
             for (int partition = 0; partition < 3; partition++) {
                 write(store, partition);
             }
             Files.writeString(directory.resolve("p1-11"), "{");
-            Scrubber reading = new Scrubber("w1", store, found -> damaged.add(found.partition()), () -> new Now(0, 77));
+            Scrubber reading =
+                    new Scrubber("w1", store, found -> corrupted.add(found.partition()), () -> new Now(0, 77));
 
             long pauses = 0;
             while (reading.completedMillis() == 0) {
                 pauses += reading.step();
             }
 
-            assertThat(damaged).containsExactly(1);
+            assertThat(corrupted).containsExactly(1);
             assertThat(reading.completedMillis()).isEqualTo(77);
             assertThat(reading.bytes()).isGreaterThan(2 * KEYS * 100_000L);
             assertThat(pauses).isGreaterThan(reading.bytes() / Scrubber.BYTES_PER_SECOND * 1_000);

@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.SessionStateCodecV1;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.StateKey;
@@ -85,7 +85,7 @@ public final class CommittedLog {
                 record(index, stateKey, Optional.empty());
             }
             case Change.RecordOutcome recorded -> {
-                StateKey stateKey = new StateKey(Space.IDEMPOTENCY, recorded.id());
+                StateKey stateKey = new StateKey(Space.SYSTEM, recorded.id());
                 if (!idempotencyRecords.add(stateKey)) {
                     throw new Violation(
                             Invariant.REPEATED_IS_DONE_ONCE,
@@ -101,9 +101,9 @@ public final class CommittedLog {
                 }
                 record(index, stateKey, Optional.of(recorded.record()));
             }
-            case Change.RenewSession renew -> {
-                StateKey stateKey = new StateKey(Space.IDEMPOTENCY, renew.id());
-                if (IdempotencyIds.isSessionId(renew.id())) {
+            case Change.PutSystem renew -> {
+                StateKey stateKey = new StateKey(Space.SYSTEM, renew.id());
+                if (SystemKeys.isSessionId(renew.id())) {
                     checkSessionWrite(index, stateKey, renew.record());
                 } else {
                     redisRecords.add(stateKey);
@@ -233,7 +233,7 @@ public final class CommittedLog {
         return idempotencyRecords;
     }
 
-    /** Returns the remaining slot records and the notification setting, which count toward no limit. */
+    /** Returns the remaining retry records and the notification setting, which count toward no limit. */
     Set<StateKey> redisRecords() {
         return redisRecords;
     }

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.SessionSequence;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ public final class WriteIds {
         return request.name().map(name -> switch (name) {
             case IdempotencyKey key -> key.id();
             case SessionSequence sessionWriteId ->
-                sessionWriteId(IdempotencyIds.of(sessionWriteId), sessionWriteId.sequence());
+                sessionWriteId(SystemKeys.of(sessionWriteId), sessionWriteId.sequence());
         });
     }
 

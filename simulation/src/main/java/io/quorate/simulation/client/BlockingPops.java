@@ -3,10 +3,10 @@ package io.quorate.simulation.client;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
@@ -102,13 +102,13 @@ final class BlockingPops {
     private void send(Waiter waiter) {
         long requestId = requestIds.getAsLong();
         waiting.put(requestId, waiter);
-        RunRequest request = new RunRequest(
+        RedisBatch request = new RedisBatch(
                 waiter.log().partition,
                 cluster.topology().partitions(),
                 waiter.log().database,
                 RedisConnections.MAX_VALUE_BYTES,
                 true,
-                List.of(Unit.of(CollectionCall.arguments(waiter.command()))),
+                List.of(AtomicCommand.of(CollectionCall.arguments(waiter.command()))),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
@@ -121,18 +121,18 @@ final class BlockingPops {
         if (waiter == null) {
             return false;
         }
-        if (response instanceof ClientReply.Executed(RunOutcome.Done done)) {
+        if (response instanceof ClientReply.Executed(RedisOutcome.Done done)) {
             answered(waiter, done, unblocked.contains(requestId));
         } else {
             requireFaults(waiter, response);
-            if (response instanceof ClientReply.Executed(RunOutcome.Unknown _)) {
+            if (response instanceof ClientReply.Executed(RedisOutcome.Unknown _)) {
                 withoutOutcome.add(waiter);
             }
         }
         return true;
     }
 
-    private void answered(Waiter waiter, RunOutcome.Done done, boolean wasUnblocked) {
+    private void answered(Waiter waiter, RedisOutcome.Done done, boolean wasUnblocked) {
         Reply reply = done.replies().getFirst();
         Optional<String> element =
                 CollectionCall.flatten(reply).filter(CollectionCall::isElement).findFirst();

@@ -13,7 +13,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -221,7 +221,7 @@ public final class Clients {
             return;
         }
         switch (response) {
-            case ClientReply.Executed(RunOutcome outcome) -> redis.onResponse(requestId, outcome);
+            case ClientReply.Executed(RedisOutcome outcome) -> redis.onResponse(requestId, outcome);
             case ClientReply.Polled(FeedOutcome outcome) -> redis.subscriber().onResponse(requestId, outcome);
             case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
             case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);

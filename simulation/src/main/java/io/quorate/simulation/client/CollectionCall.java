@@ -2,9 +2,9 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
     static final String PADDING = "~";
 
     /** Publishes its first argument. The others are commands, each preceded by its number of arguments. */
-    static final RunRequest.Script SCRIPT = RedisCall.script("""
+    static final RedisBatch.Script SCRIPT = RedisCall.script("""
             local replies, at = {redis.call('PUBLISH', 'changes', ARGV[1])}, 2
             while at <= #ARGV do
               replies[#replies + 1] = redis.pcall(unpack(ARGV, at + 1, at + ARGV[at]))
@@ -42,14 +42,14 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
         HTTP
     }
 
-    Unit unit() {
+    AtomicCommand atomicCommand() {
         if (form == Form.READ) {
-            return Unit.of(arguments(commands.getFirst()));
+            return AtomicCommand.of(arguments(commands.getFirst()));
         }
         if (form == Form.TRANSACTION) {
             Stream<List<String>> all =
                     Stream.concat(Stream.of(List.of("PUBLISH", "changes", token)), commands.stream());
-            return new Unit(all.map(CollectionCall::arguments).toList(), true, Map.of());
+            return new AtomicCommand(all.map(CollectionCall::arguments).toList(), true, Map.of());
         }
         List<String> arguments =
                 new ArrayList<>(List.of("EVALSHA", SCRIPT.sha1().toString(), "0", token));
@@ -57,7 +57,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
             arguments.add(Integer.toString(command.size()));
             arguments.addAll(command);
         }
-        return Unit.of(arguments(arguments));
+        return AtomicCommand.of(arguments(arguments));
     }
 
     /** Runs the call on the model, and returns the expected reply. That of a write begins with the reply to PUBLISH. */

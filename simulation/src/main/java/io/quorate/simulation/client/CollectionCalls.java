@@ -12,9 +12,9 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -99,13 +99,13 @@ final class CollectionCalls {
                 new Request(log, calls, worker, worker.processEpoch(), log.last(), log.log.last(), now, faultFree));
         ClientRequest request = calls.getFirst().form() == CollectionCall.Form.HTTP
                 ? new ClientRequest.Write(httpWrite(calls.getFirst()))
-                : new ClientRequest.Run(new RunRequest(
+                : new ClientRequest.Redis(new RedisBatch(
                         log.partition,
                         cluster.topology().partitions(),
                         log.database,
                         RedisConnections.MAX_VALUE_BYTES,
                         calls.stream().anyMatch(call -> call.form() != CollectionCall.Form.READ),
-                        calls.stream().map(CollectionCall::unit).toList(),
+                        calls.stream().map(CollectionCall::atomicCommand).toList(),
                         calls.stream().anyMatch(call -> call.form() == CollectionCall.Form.SCRIPT)
                                 ? List.of(CollectionCall.SCRIPT)
                                 : List.of(),
@@ -136,11 +136,11 @@ final class CollectionCalls {
             return blocking.onResponse(requestId, response);
         }
         switch (response) {
-            case ClientReply.Executed(RunOutcome.Done done) -> checkReplies(request, done.replies());
+            case ClientReply.Executed(RedisOutcome.Done done) -> checkReplies(request, done.replies());
             case ClientReply.Written(Outcome.Applied _) ->
                 acknowledged(request, request.calls().getFirst(), request.start());
             case ClientReply.Written(Outcome.ConditionFailed _) -> reject(request, 0);
-            case ClientReply.Executed(RunOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
+            case ClientReply.Executed(RedisOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
                 requireFaults(request, response);
                 reject(request, 0);
             }

@@ -5,11 +5,11 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.SlotRecord;
-import io.quorate.core.wire.RunCodecV1;
+import io.quorate.core.redis.RetryRecord;
+import io.quorate.core.wire.RedisCodecV1;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
@@ -25,7 +25,7 @@ import java.util.Set;
  * Runs the committed calls on one database's collections on the {@link CollectionModel}, in log order. After each entry,
  * every key must have the type, length and expiry that it has in the model.
  *
- * <p>A call is found by its token. A blocking pop has none, and is found by the reply in its slot record.
+ * <p>A call is found by its token. A blocking pop has none, and is found by the reply in its retry record.
  */
 final class CollectionLog {
 
@@ -50,7 +50,7 @@ final class CollectionLog {
     private final List<Step> steps = new ArrayList<>(List.of(new Step(0, 0, Map.of(), List.of())));
     private final List<Pop> pops = new ArrayList<>();
 
-    /** A slot record is logged again when it is renewed. */
+    /** A retry record is logged again when it is renewed. */
     private final Set<Attempt> attempts = new HashSet<>();
 
     private long scanned;
@@ -124,14 +124,15 @@ final class CollectionLog {
             case Change.Publish publish ->
                 replay(publish.publication().message().toString(), true);
             case Change.Put put -> replay(RedisCall.text(put.record()), false);
-            case Change.RenewSession renew
-            when IdempotencyIds.isSlotId(renew.id()) -> {
+            case Change.PutSystem renew
+            when SystemKeys.isRetryId(renew.id()) -> {
                 long gateway = renew.id().asBuffer().getLong(1);
-                SlotRecord slot = RunCodecV1.decodeSlot(renew.record().value().bytes());
-                if (slot.replies().size() == 1) {
+                RetryRecord retry =
+                        RedisCodecV1.decodeRetryRecord(renew.record().value().bytes());
+                if (retry.replies().size() == 1) {
                     replayPop(
-                            new Attempt(gateway, slot.sequence()),
-                            slot.replies().getFirst());
+                            new Attempt(gateway, retry.sequence()),
+                            retry.replies().getFirst());
                 }
             }
             case Change.Clear clear -> {

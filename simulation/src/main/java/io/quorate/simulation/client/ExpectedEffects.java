@@ -12,7 +12,7 @@ import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.WriteIds;
 import java.util.Optional;
@@ -56,11 +56,8 @@ final class ExpectedEffects {
             case Change.Delete delete -> delete.key().equals(command.key()) && command instanceof Command.Delete;
             case Change.Clear _ ->
                 command instanceof Command.Clear && entry.changes().size() == 1;
-            case Change.PutPage _,
-                    Change.DeletePage _,
-                    Change.Expire _,
-                    Change.RecordOutcome _,
-                    Change.RenewSession _ -> false;
+            case Change.PutPage _, Change.DeletePage _, Change.Expire _, Change.RecordOutcome _, Change.PutSystem _ ->
+                false;
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> false;
         });
     }
@@ -70,8 +67,8 @@ final class ExpectedEffects {
             case IdempotencyKey key ->
                 change instanceof Change.RecordOutcome outcome && outcome.id().equals(key.id());
             case SessionSequence numbered ->
-                change instanceof Change.RenewSession renew
-                        && renew.id().equals(IdempotencyIds.of(numbered))
+                change instanceof Change.PutSystem renew
+                        && renew.id().equals(SystemKeys.of(numbered))
                         && CommittedLog.session(renew.record())
                                 .outcome(numbered.sequence())
                                 .isPresent();

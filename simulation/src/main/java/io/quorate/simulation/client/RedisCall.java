@@ -4,11 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.Interpreter;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -31,7 +31,7 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     static final String TOKEN_PREFIX = "call:";
 
     /** A rate limiter that also writes an undeclared key and publishes a message. */
-    static final RunRequest.Script SCRIPT = script("""
+    static final RedisBatch.Script SCRIPT = script("""
             local count = redis.call('INCR', KEYS[1])
             if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
             local previous = redis.call('SET', KEYS[1] .. ':' .. count % 2, ARGV[1], 'GET')
@@ -68,22 +68,22 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
         return Databases.stored(database, Bytes.utf8(key));
     }
 
-    Unit unit() {
+    AtomicCommand atomicCommand() {
         String ttl = Long.toString(ttlMillis);
         return switch (kind) {
-            case GET -> Unit.of(command("GET", key));
-            case SET -> Unit.of(command("SET", key, token));
-            case SWAP -> Unit.of(command("SET", key, token, "GET"));
-            case LOCK -> Unit.of(command("SET", key, token, "NX", "PX", ttl));
-            case SCRIPT -> Unit.of(command("EVALSHA", SCRIPT.sha1().toString(), "1", key, token, ttl));
+            case GET -> AtomicCommand.of(command("GET", key));
+            case SET -> AtomicCommand.of(command("SET", key, token));
+            case SWAP -> AtomicCommand.of(command("SET", key, token, "GET"));
+            case LOCK -> AtomicCommand.of(command("SET", key, token, "NX", "PX", ttl));
+            case SCRIPT -> AtomicCommand.of(command("EVALSHA", SCRIPT.sha1().toString(), "1", key, token, ttl));
             case TRANSACTION ->
-                new Unit(
+                new AtomicCommand(
                         List.of(command("SET", key, token, "GET"), command("SET", key + ":copy", token)),
                         true,
                         Map.of(storedKey(), watched));
-            case PUBLISH -> Unit.of(command("PUBLISH", key, token));
+            case PUBLISH -> AtomicCommand.of(command("PUBLISH", key, token));
             case FLUSH -> Interpreter.FLUSH;
-            case CONFIGURE -> new KeyspaceEvents(ttlMillis % 2 == 0 ? "xE" : "", ttlMillis).toUnit();
+            case CONFIGURE -> new KeyspaceEvents(ttlMillis % 2 == 0 ? "xE" : "", ttlMillis).toAtomicCommand();
         };
     }
 
@@ -142,8 +142,8 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
         return new Arguments(Stream.of(arguments).map(Bytes::utf8).toList());
     }
 
-    static RunRequest.Script script(String source) {
-        return new RunRequest.Script(sha1(Bytes.utf8(source)), Optional.of(Bytes.utf8(source)));
+    static RedisBatch.Script script(String source) {
+        return new RedisBatch.Script(sha1(Bytes.utf8(source)), Optional.of(Bytes.utf8(source)));
     }
 
     private static Bytes sha1(Bytes source) {

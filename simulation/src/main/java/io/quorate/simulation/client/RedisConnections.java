@@ -6,9 +6,9 @@ import io.quorate.api.Revision;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.watch.MessageFeed;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
@@ -132,13 +132,13 @@ final class RedisConnections {
     private void send(Connection connection, int partition, List<RedisCall> calls, boolean faultFree) {
         connection.isIdle = false;
         flushes += has(calls, RedisCall.Kind.FLUSH) ? 1 : 0;
-        RunRequest run = new RunRequest(
+        RedisBatch batch = new RedisBatch(
                 partition,
                 effects.size(),
                 calls.getFirst().database(),
                 MAX_VALUE_BYTES,
                 calls.stream().anyMatch(call -> call.kind() != RedisCall.Kind.GET),
-                calls.stream().map(RedisCall::unit).toList(),
+                calls.stream().map(RedisCall::atomicCommand).toList(),
                 has(calls, RedisCall.Kind.SCRIPT) ? List.of(RedisCall.SCRIPT) : List.of(),
                 connection.lastPublished,
                 Optional.empty());
@@ -146,33 +146,33 @@ final class RedisConnections {
         long committed = effects.get(partition).log().last();
         long requestId = requestIds.getAsLong();
         inFlight.put(requestId, new Request(connection, partition, calls, committed, cluster.time.nanos(), faultFree));
-        connection.worker.request(requestId, new ClientRequest.Run(run), TIMEOUT_NANOS);
+        connection.worker.request(requestId, new ClientRequest.Redis(batch), TIMEOUT_NANOS);
     }
 
     private static boolean has(List<RedisCall> calls, RedisCall.Kind kind) {
         return calls.stream().anyMatch(call -> call.kind() == kind);
     }
 
-    void onResponse(long requestId, RunOutcome outcome) {
+    void onResponse(long requestId, RedisOutcome outcome) {
         Request request = Objects.requireNonNull(inFlight.remove(requestId), "a Redis request has two responses");
         request.connection().isIdle = true;
         switch (outcome) {
-            case RunOutcome.Done done -> done(request, done);
-            case RunOutcome.NotServed _ -> {
+            case RedisOutcome.Done done -> done(request, done);
+            case RedisOutcome.NotServed _ -> {
                 requireFaults(request, outcome);
                 flushes -= has(request.calls(), RedisCall.Kind.FLUSH) ? 1 : 0;
                 request.calls().forEach(call -> withoutEffect.put(call, request.partition()));
             }
-            case RunOutcome.Unknown _ -> {
+            case RedisOutcome.Unknown _ -> {
                 requireFaults(request, outcome);
                 cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
             }
-            case RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+            case RedisOutcome.ScriptMissing _, RedisOutcome.Blocked _, RedisOutcome.Woken _ ->
                 throw new IllegalStateException("the gateway handles " + outcome);
         }
     }
 
-    private void done(Request request, RunOutcome.Done done) {
+    private void done(Request request, RedisOutcome.Done done) {
         Connection connection = request.connection();
         int partition = request.partition();
         checkReplies(request, done.replies());

@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Reply;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.machine.Invariant;
@@ -50,7 +50,7 @@ final class RedisReplies {
     void check(RedisCall call, Reply reply) {
         switch (call.kind()) {
             case CONFIGURE -> {
-                StateKey setting = new StateKey(Space.IDEMPOTENCY, IdempotencyIds.NOTIFICATIONS);
+                StateKey setting = new StateKey(Space.SYSTEM, SystemKeys.NOTIFICATIONS);
                 if (log.state(setting, log.last()).isEmpty()) {
                     throw violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call, reply, "no setting is committed");
                 }

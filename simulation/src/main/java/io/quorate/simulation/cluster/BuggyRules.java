@@ -132,7 +132,7 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public boolean replaysSlotRecords() {
+    public boolean replaysRetryRecords() {
         return !is(InjectedBug.SCRIPT_APPLIED_TWICE);
     }
 
@@ -266,7 +266,7 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public boolean reservesHomeKeys() {
+    public boolean reservesCoordinatorKeys() {
         return !is(InjectedBug.HOME_KEYS_NOT_RESERVED);
     }
 
@@ -296,7 +296,7 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public List<Integer> lockOrder(List<Integer> ascending, int home) {
-        return is(InjectedBug.LOCKS_IN_ANY_ORDER) && home % 2 == 1 ? ascending.reversed() : ascending;
+    public List<Integer> lockOrder(List<Integer> ascending, int coordinator) {
+        return is(InjectedBug.LOCKS_IN_ANY_ORDER) && coordinator % 2 == 1 ? ascending.reversed() : ascending;
     }
 }

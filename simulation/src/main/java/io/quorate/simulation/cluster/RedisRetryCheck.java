@@ -3,8 +3,8 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.HashSet;
@@ -18,14 +18,14 @@ final class RedisRetryCheck {
     private final Set<Long> retried = new HashSet<>();
 
     void forwarded(ForwardedRequest forwarded) {
-        if (forwarded.request() instanceof ClientRequest.Run(RunRequest run) && run.isRetry()) {
+        if (forwarded.request() instanceof ClientRequest.Redis(RedisBatch batch) && batch.isRetry()) {
             retried.add(forwarded.requestId());
         }
     }
 
     void answered(long requestId, ClientReply reply) {
         if (retried.remove(requestId)
-                && reply instanceof ClientReply.Executed(RunOutcome.Done done)
+                && reply instanceof ClientReply.Executed(RedisOutcome.Done done)
                 && (!done.isRetry() || done.acks() == 0)) {
             throw new Violation(
                     Invariant.REPEATED_IS_DONE_ONCE,

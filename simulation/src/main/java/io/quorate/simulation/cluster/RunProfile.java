@@ -25,7 +25,7 @@ public record RunProfile(
     public static final RunProfile STEADY = new RunProfile(
             8_000, 0, WorkerSettings.STANDARD.maxIdempotencyRecords(), WorkerSettings.STANDARD.appendBytes(), 0, true);
 
-    /** The TTL of idempotency keys and slot records, unless steady. */
+    /** The TTL of idempotency keys and retry records, unless steady. */
     public static final long IDEMPOTENCY_MILLIS = 60_000;
 
     private static final long RETAINED_BYTES = 2_048;

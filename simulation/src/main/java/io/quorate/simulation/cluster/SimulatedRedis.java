@@ -3,8 +3,8 @@ package io.quorate.simulation.cluster;
 import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
 import io.quorate.simulation.machine.SimulatedDisk;
@@ -28,7 +28,7 @@ final class SimulatedRedis implements RedisEnvironment {
     }
 
     @Override
-    public Optional<ScriptEngine.Program> program(RunRequest.Script script) {
+    public Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
         try {
             return script.source().isEmpty()
                     ? scripts.find(script.sha1())

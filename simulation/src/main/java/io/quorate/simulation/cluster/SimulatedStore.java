@@ -61,7 +61,7 @@ final class SimulatedStore {
 
     void scan(Effect.Scan scan) {
         worker.whileAlive(time.random().nextLong(20_000, 900_000), () -> {
-            if (isDamaged(scan.partition())) {
+            if (isCorrupted(scan.partition())) {
                 worker.submit(core -> core.loadFailed(scan.partition(), scan.readId(), worker.now()));
                 return;
             }
@@ -91,8 +91,8 @@ final class SimulatedStore {
         worker.whileAlive(busyUntilNanos - time.nanos(), work);
     }
 
-    private boolean isDamaged(int partition) {
-        return worker.disk().damaged().contains(partition) && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT);
+    private boolean isCorrupted(int partition) {
+        return worker.disk().corrupted().contains(partition) && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT);
     }
 
     private static boolean readsAll(Effect.StoreWork work) {
@@ -104,8 +104,8 @@ final class SimulatedStore {
     private void execute(Effect.StoreWork work) {
         int partition = work.partition();
         SimulatedDisk disk = worker.disk();
-        if (readsAll(work) && isDamaged(partition)) {
-            worker.submit(core -> core.damaged(partition, worker.now()));
+        if (readsAll(work) && isCorrupted(partition)) {
+            worker.submit(core -> core.corrupted(partition, worker.now()));
             return;
         }
         switch (work) {
@@ -169,7 +169,7 @@ final class SimulatedStore {
         if (chunks != null && !chunks.isEmpty()) {
             Map<StateKey, Record> chunk = chunks.removeFirst();
             if (cluster.hasBug(InjectedBug.SNAPSHOT_FORGETS_REPEATS)) {
-                chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.IDEMPOTENCY);
+                chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.SYSTEM);
             }
             if (cluster.hasBug(InjectedBug.SNAPSHOT_OMITS_PAGES)) {
                 chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.PAGES);

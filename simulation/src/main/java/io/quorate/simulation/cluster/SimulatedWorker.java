@@ -10,7 +10,7 @@ import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
@@ -94,7 +94,7 @@ public final class SimulatedWorker {
         return incarnation;
     }
 
-    /** Returns the number by which slot records identify the running process. */
+    /** Returns the number by which retry records identify the running process. */
     public long gateway() {
         return Bytes.utf8(diskId + "/" + incarnation).hash(0);
     }
@@ -381,8 +381,8 @@ public final class SimulatedWorker {
     }
 
     /** Sends a blocking Redis command. */
-    public void block(long requestId, RunRequest request, long attemptTimeoutNanos) {
-        time.publish(new Event.RequestReceived(requestId, id, new ClientRequest.Run(request)));
+    public void block(long requestId, RedisBatch request, long attemptTimeoutNanos) {
+        time.publish(new Event.RequestReceived(requestId, id, new ClientRequest.Redis(request)));
         submit(running -> running.block(requestId, "", request, attemptTimeoutNanos, now()));
     }
 

@@ -151,8 +151,8 @@ public final class FaultInjector {
                 later(random, 500_000, 10_000_000, () -> worker.fullDisk(false));
             }
             case LOST_DISK -> loseDisk(worker, random);
-            case DAMAGED_LOG -> damageLog(worker, random);
-            case DAMAGED_STORE -> damageStore(worker, random);
+            case DAMAGED_LOG -> corruptLog(worker, random);
+            case DAMAGED_STORE -> corruptStore(worker, random);
             case OLD_COPY -> staleDisk(worker, random);
             case COMPARISON -> {
                 long requestId = random.nextLong(1, Long.MAX_VALUE);
@@ -213,7 +213,7 @@ public final class FaultInjector {
     /** A controller with stale metadata cannot detect a stale disk, and may revert to a write quorum of one. */
     private void loseControllers(RandomGenerator random) {
         if (cluster.releases().older().isEmpty()
-                && isNothingDamaged()
+                && isNothingCorrupted()
                 && cluster.workers().stream().noneMatch(SimulatedWorker::hasStaleDisk)) {
             operator.loseControllers(random);
         }
@@ -223,7 +223,7 @@ public final class FaultInjector {
         int replicas =
                 random.nextInt(1, Math.min(MAX_REPLICAS, cluster.workers().size()) + 1);
         int writeQuorum = random.nextInt(1, replicas + 1);
-        if (writeQuorum > 1 || isNothingDamaged()) {
+        if (writeQuorum > 1 || isNothingCorrupted()) {
             cluster.controllers()
                     .active()
                     .ifPresent(active ->
@@ -247,10 +247,10 @@ public final class FaultInjector {
     }
 
     /** A worker that detects a corrupt log discards all its data and restarts empty. */
-    private void damageLog(SimulatedWorker worker, RandomGenerator random) {
+    private void corruptLog(SimulatedWorker worker, RandomGenerator random) {
         if (worker.isUp() && mayLose(worker)) {
             worker.crash();
-            if (worker.disk().damage(random) && !cluster.hasBug(InjectedBug.HOLE_ANSWERS_FENCE)) {
+            if (worker.disk().corrupt(random) && !cluster.hasBug(InjectedBug.HOLE_ANSWERS_FENCE)) {
                 cluster.coverage().record(Coverage.RareEvent.CORRUPTION_DETECTED);
                 worker.loseDisk(cluster.newDisk());
             }
@@ -260,20 +260,20 @@ public final class FaultInjector {
     }
 
     /** Corrupts a store, unless it could become the only replica while the corruption is undetected. */
-    private void damageStore(SimulatedWorker worker, RandomGenerator random) {
+    private void corruptStore(SimulatedWorker worker, RandomGenerator random) {
         boolean replicated = cluster.controllers()
                 .committedState()
                 .settings()
                 .filter(settings -> settings.effectiveWriteQuorum() > 1)
                 .isPresent();
         if (replicated && mayLose(worker)) {
-            worker.disk().damageStore(random);
+            worker.disk().corruptStore(random);
         }
     }
 
-    private boolean isNothingDamaged() {
+    private boolean isNothingCorrupted() {
         return cluster.workers().stream()
-                .allMatch(worker -> worker.disk().damaged().isEmpty());
+                .allMatch(worker -> worker.disk().corrupted().isEmpty());
     }
 
     /** A corrupt replica counts as lost until it is repaired. */
@@ -281,7 +281,7 @@ public final class FaultInjector {
         return cluster.mayLoseDisk(worker)
                 && cluster.workers().stream()
                         .allMatch(other ->
-                                other == worker || other.disk().damaged().isEmpty());
+                                other == worker || other.disk().corrupted().isEmpty());
     }
 
     /**
@@ -359,7 +359,9 @@ public final class FaultInjector {
             worker.clock.wallOffset(0);
             worker.clock.drift(0);
             startIfDown(worker);
-            worker.disk().damaged().forEach(partition -> worker.submit(core -> core.damaged(partition, worker.now())));
+            worker.disk()
+                    .corrupted()
+                    .forEach(partition -> worker.submit(core -> core.corrupted(partition, worker.now())));
         });
         links.notifyLinksUp();
         cluster.controllers().all().stream()

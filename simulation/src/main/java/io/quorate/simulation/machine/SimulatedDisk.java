@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 
 /** A worker's disk, with a log and a store. Both lose unsynced data in a crash. */
 public final class SimulatedDisk {
-    private static final int MAX_DAMAGE = 5;
+    private static final int MAX_CORRUPTED = 5;
 
     private record Logged(long sequence, LogRecord record) {}
 
@@ -111,7 +111,7 @@ public final class SimulatedDisk {
      * Removes some records before the last block, and returns whether there were any. Later blocks prove that they
      * existed, so recovery can detect the loss.
      */
-    public boolean damage(RandomGenerator random) {
+    public boolean corrupt(RandomGenerator random) {
         List<Logged> older = log.stream()
                 .filter(logged -> logged.sequence() <= lastBlockAfter)
                 .toList();
@@ -119,13 +119,13 @@ public final class SimulatedDisk {
             return false;
         }
         int first = random.nextInt(older.size());
-        List<Logged> lost = older.subList(first, Math.min(older.size(), first + 1 + random.nextInt(MAX_DAMAGE)));
+        List<Logged> lost = older.subList(first, Math.min(older.size(), first + 1 + random.nextInt(MAX_CORRUPTED)));
         log.removeAll(lost);
         return true;
     }
 
     /** Makes some adjacent records of a partition unreadable. */
-    public void damageStore(RandomGenerator random) {
+    public void corruptStore(RandomGenerator random) {
         List<Integer> partitions = stored.keySet().stream()
                 .filter(partition -> !content(partition).isEmpty())
                 .toList();
@@ -133,12 +133,12 @@ public final class SimulatedDisk {
             int partition = partitions.get(random.nextInt(partitions.size()));
             List<StateKey> keys = List.copyOf(content(partition).keySet());
             int first = random.nextInt(keys.size());
-            int end = Math.min(keys.size(), first + 1 + random.nextInt(MAX_DAMAGE));
+            int end = Math.min(keys.size(), first + 1 + random.nextInt(MAX_CORRUPTED));
             unreadable.put(partition, new TreeSet<>(keys.subList(first, end)));
         }
     }
 
-    public Set<Integer> damaged() {
+    public Set<Integer> corrupted() {
         return unreadable.keySet();
     }
 

@@ -9,7 +9,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Directive;
@@ -18,7 +18,7 @@ import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
-import io.quorate.core.redis.RunOutcome;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
@@ -37,8 +37,8 @@ public final class Captions {
     static String entry(Entry entry) {
         Optional<String> change = lastChange(entry);
         return entry.changes().stream()
-                .flatMap(each -> each instanceof Change.RenewSession slot && IdempotencyIds.isTransactionId(slot.id())
-                        ? Stream.of(slot.record().value().bytes())
+                .flatMap(each -> each instanceof Change.PutSystem row && SystemKeys.isTransactionId(row.id())
+                        ? Stream.of(row.record().value().bytes())
                         : Stream.empty())
                 .map(content -> content.isEmpty()
                         ? change.orElse("end")
@@ -61,7 +61,7 @@ public final class Captions {
                     case Change.Clear _ -> "clear";
                     case Change.Expire _,
                             Change.RecordOutcome _,
-                            Change.RenewSession _,
+                            Change.PutSystem _,
                             Change.PutPage _,
                             Change.DeletePage _,
                             Change.Time _,
@@ -194,9 +194,9 @@ public final class Captions {
                 reply instanceof TransactionReply.Refused || reply instanceof TransactionReply.NotServed
                         ? Response.REFUSED
                         : Response.done("ok");
-            case ClientReply.Watched _, ClientReply.Polled _, ClientReply.Executed(RunOutcome.Done _) ->
+            case ClientReply.Watched _, ClientReply.Polled _, ClientReply.Executed(RedisOutcome.Done _) ->
                 Response.done("");
-            case ClientReply.Executed(RunOutcome.Unknown _) -> Response.UNKNOWN;
+            case ClientReply.Executed(RedisOutcome.Unknown _) -> Response.UNKNOWN;
             case ClientReply.Written _, ClientReply.Read _, ClientReply.Executed _, ClientReply.Scanned _ ->
                 Response.REFUSED;
         };

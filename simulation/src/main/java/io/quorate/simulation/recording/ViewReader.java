@@ -7,8 +7,8 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.replica.ReplicaInspector;
@@ -88,14 +88,13 @@ final class ViewReader {
                 key.isPresent() && hasIntent(worker, replica));
     }
 
-    /** Reads the slots of the transaction table, which end at the first absent one. */
+    /** Reads the rows of the transaction table, which end at the first absent one. */
     private boolean hasIntent(SimulatedWorker worker, ReplicaInspector replica) {
-        return IntStream.iterate(0, slot -> slot + 1)
-                .mapToObj(slot -> applied(worker, replica, Space.IDEMPOTENCY, IdempotencyIds.ofTransaction(slot)))
+        return IntStream.iterate(0, row -> row + 1)
+                .mapToObj(row -> applied(worker, replica, Space.SYSTEM, SystemKeys.ofTransaction(row)))
                 .takeWhile(Optional::isPresent)
                 .flatMap(Optional::stream)
-                .anyMatch(
-                        slot -> !slot.isEmpty() && TransactionCodecV1.decode(slot) instanceof TransactionRecord.Intent);
+                .anyMatch(row -> !row.isEmpty() && TransactionCodecV1.decode(row) instanceof TransactionRecord.Intent);
     }
 
     private Optional<Bytes> applied(SimulatedWorker worker, ReplicaInspector replica, Space space, Bytes name) {

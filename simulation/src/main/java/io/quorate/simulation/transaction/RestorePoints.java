@@ -6,8 +6,8 @@ import io.quorate.api.Record;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.OpenTransactions;
@@ -101,8 +101,8 @@ public final class RestorePoints {
         Set<SerialHistory.Version> resolved = new HashSet<>();
         OpenTransactions open = new OpenTransactions();
         round.positions()
-                .forEach((partition, index) -> slots(invariants.committed(partition), index)
-                        .forEach((id, slot) -> open.add(partition, id, slot)));
+                .forEach((partition, index) -> rows(invariants.committed(partition), index)
+                        .forEach((id, row) -> open.add(partition, id, row)));
         for (int partition : round.positions().keySet()) {
             for (Change change : open.unapplied(partition)) {
                 cluster.coverage().record(Coverage.RareEvent.RESTORE_RESOLVED_TRANSACTION);
@@ -139,13 +139,13 @@ public final class RestorePoints {
         }
     }
 
-    /** Returns the slots of transactions at an index, by ID. */
-    static Map<Bytes, Record> slots(CommittedLog log, long index) {
-        Map<Bytes, Record> slots = new TreeMap<>();
-        for (int number = 0; number == slots.size(); number++) {
-            Bytes id = IdempotencyIds.ofTransaction(number);
-            log.state(new StateKey(Space.IDEMPOTENCY, id), index).ifPresent(slot -> slots.put(id, slot));
+    /** Returns the rows of transactions at an index, by ID. */
+    static Map<Bytes, Record> rows(CommittedLog log, long index) {
+        Map<Bytes, Record> rows = new TreeMap<>();
+        for (int number = 0; number == rows.size(); number++) {
+            Bytes id = SystemKeys.ofTransaction(number);
+            log.state(new StateKey(Space.SYSTEM, id), index).ifPresent(row -> rows.put(id, row));
         }
-        return slots;
+        return rows;
     }
 }

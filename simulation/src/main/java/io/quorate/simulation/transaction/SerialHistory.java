@@ -6,8 +6,8 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.TransactionCodecV1;
 import io.quorate.simulation.check.CommittedLog;
@@ -29,9 +29,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Runs the calls one at a time, in the order in which they commit in all partitions. A transaction commits with the entry in
- * its home. If every response agrees with this execution, the history is strictly serializable, because each call commits
- * between its request and its response.
+ * Runs the calls one at a time, in the order in which they commit in all partitions. A transaction commits with the
+ * entry in its coordinator. If every response agrees with this execution, the history is strictly serializable, because
+ * each call commits between its request and its response.
  */
 final class SerialHistory {
     /**
@@ -126,22 +126,25 @@ final class SerialHistory {
         return switch (change) {
             case Change.Put(Bytes _, Record record)
             when record.revision().index() == entry.index() -> Stream.ofNullable(sent.get(text(record)));
-            case Change.RenewSession(Bytes id, Record slot)
-            when IdempotencyIds.isTransactionId(id)
-                    && !slot.value().bytes().isEmpty()
-                    && TransactionCodecV1.decode(slot.value().bytes()) instanceof TransactionRecord.Decision decision ->
+            case Change.PutSystem(Bytes id, Record row)
+            when SystemKeys.isTransactionId(id)
+                    && !row.value().bytes().isEmpty()
+                    && TransactionCodecV1.decode(row.value().bytes()) instanceof TransactionRecord.Decision decision ->
                 decision.changes().values().stream()
                         .flatMap(part -> part.changes().stream().flatMap(each -> callsOf(part, each)));
             default -> Stream.empty();
         };
     }
 
-    private void execute(TransactionCall call, int home) {
+    private void execute(TransactionCall call, int coordinator) {
         Map<Bytes, String> state = new TreeMap<>(states.getLast());
         if (executions.put(call.token(), new Execution(call, states.getLast(), states.size())) != null) {
-            if (!invariants.committed(home).wasReexecuted(idempotencyKey(call).id())) {
+            if (!invariants
+                    .committed(coordinator)
+                    .wasReexecuted(idempotencyKey(call).id())) {
                 throw new Violation(
-                        Invariant.REPEATED_IS_DONE_ONCE, "partition %d: %s is committed twice".formatted(home, call));
+                        Invariant.REPEATED_IS_DONE_ONCE,
+                        "partition %d: %s is committed twice".formatted(coordinator, call));
             }
             repeated.add(call.token());
         }

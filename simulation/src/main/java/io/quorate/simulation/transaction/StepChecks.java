@@ -93,9 +93,9 @@ public final class StepChecks {
         boolean isTrue = switch (step.request()) {
             case TransactionRequest.Commit(TransactionId id, Entry changes) ->
                 term >= changes.term()
-                        && slots(step.partition())
-                                .noneMatch(slot -> slot.revision().index() == changes.index()
-                                        && content(slot).id().equals(id));
+                        && rows(step.partition())
+                                .noneMatch(row -> row.revision().index() == changes.index()
+                                        && content(row).id().equals(id));
             case TransactionRequest.MayRelease(TransactionId id) -> term >= id.term();
             default -> true;
         };
@@ -111,8 +111,8 @@ public final class StepChecks {
     private void checkOrder(TransactionId id, int awaited) {
         if (IntStream.range(awaited + 1, cluster.topology().partitions())
                 .boxed()
-                .flatMap(this::slots)
-                .anyMatch(slot -> content(slot).id().equals(id))) {
+                .flatMap(this::rows)
+                .anyMatch(row -> content(row).id().equals(id))) {
             throw new Violation(
                     Invariant.STEPS_ARE_TRUE,
                     "%s waits for partition %d with locks in a higher one".formatted(id, awaited));
@@ -133,14 +133,14 @@ public final class StepChecks {
     }
 
     /** Checks at a transaction's commit that its keys in other partitions are locked, by intents that no horizon has passed. */
-    void checkLocks(TransactionCall call, int home) {
+    void checkLocks(TransactionCall call, int coordinator) {
         for (Bytes key : call.keys()) {
             int partition = partitioning.of(key);
-            if (partition != home
-                    && slots(partition)
-                            .noneMatch(slot -> content(slot) instanceof TransactionRecord.Intent intent
-                                    && intent.id().home() == home
-                                    && slot.revision().compareTo(horizons.getOrDefault(partition, Revision.NONE)) >= 0
+            if (partition != coordinator
+                    && rows(partition)
+                            .noneMatch(row -> content(row) instanceof TransactionRecord.Intent intent
+                                    && intent.id().coordinator() == coordinator
+                                    && row.revision().compareTo(horizons.getOrDefault(partition, Revision.NONE)) >= 0
                                     && (intent.shared().contains(key)
                                             || intent.exclusive().contains(key)))) {
                 throw new Violation(
@@ -151,13 +151,13 @@ public final class StepChecks {
     }
 
     /** Returns the committed intents and decisions. */
-    Stream<Record> slots(int partition) {
+    Stream<Record> rows(int partition) {
         CommittedLog log = invariants.committed(partition);
-        return RestorePoints.slots(log, log.last()).values().stream()
-                .filter(slot -> !slot.value().bytes().isEmpty());
+        return RestorePoints.rows(log, log.last()).values().stream()
+                .filter(row -> !row.value().bytes().isEmpty());
     }
 
-    static TransactionRecord content(Record slot) {
-        return TransactionCodecV1.decode(slot.value().bytes());
+    static TransactionRecord content(Record row) {
+        return TransactionCodecV1.decode(row.value().bytes());
     }
 }

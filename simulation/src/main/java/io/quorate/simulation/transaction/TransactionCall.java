@@ -6,7 +6,7 @@ import io.quorate.api.Condition;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.AtomicCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,12 +76,13 @@ record TransactionCall(String token, List<Bytes> reads, List<Bytes> absent, List
     }
 
     /** The replies to the reads come first. */
-    Unit unit() {
+    AtomicCommand atomicCommand() {
         List<Arguments> commands = new ArrayList<>();
         reads.forEach(key -> commands.add(command("GET", key)));
         puts.forEach(key -> commands.add(command("SET", key, Bytes.utf8(token))));
         deletes.forEach(key -> commands.add(command("DEL", key)));
-        return new Unit(commands, true, absent.isEmpty() ? Map.of() : Map.of(absent.getFirst(), Revision.NONE));
+        return new AtomicCommand(
+                commands, true, absent.isEmpty() ? Map.of() : Map.of(absent.getFirst(), Revision.NONE));
     }
 
     static Arguments command(String name, Bytes... arguments) {

@@ -18,10 +18,10 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.scan.AtomicPage;
@@ -122,7 +122,7 @@ public final class TransactionCalls {
                 TransactionId id = prepare.id();
                 misdirect(
                         worker,
-                        new ClientRequest.Step(id.home(), round, new TransactionRequest.MayRelease(id)),
+                        new ClientRequest.Step(id.coordinator(), round, new TransactionRequest.MayRelease(id)),
                         id.term());
             } else if (request instanceof TransactionRequest.Commit commit
                     && !leadsBefore(worker, partition, commit.changes().term())) {
@@ -219,7 +219,7 @@ public final class TransactionCalls {
         } else if (form == 2) {
             request(
                     worker,
-                    run(call.unit(), call.writes()),
+                    run(call.atomicCommand(), call.writes()),
                     reply -> executed(sent, ((ClientReply.Executed) reply).outcome()));
         } else {
             var write = new WriteRequest(
@@ -234,22 +234,22 @@ public final class TransactionCalls {
         }
     }
 
-    private ClientRequest run(Unit unit, boolean writes) {
-        List<Integer> used = LeaderCommands.storedKeys(unit, 0).stream()
+    private ClientRequest run(AtomicCommand atomicCommand, boolean writes) {
+        List<Integer> used = LeaderCommands.storedKeys(atomicCommand, 0).stream()
                 .map(partitioning::of)
                 .distinct()
                 .toList();
-        var run = new RunRequest(
+        var run = new RedisBatch(
                 used.getFirst(),
                 partitions,
                 0,
                 1 << 20,
                 writes,
-                List.of(unit),
+                List.of(atomicCommand),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        return new ClientRequest.Run(used.size() > 1 ? run.acrossPartitions() : run);
+        return new ClientRequest.Redis(used.size() > 1 ? run.acrossPartitions() : run);
     }
 
     private void written(Sent sent, WriteRequest request, Outcome outcome) {
@@ -279,8 +279,8 @@ public final class TransactionCalls {
         }
     }
 
-    private void executed(Sent sent, RunOutcome outcome) {
-        Reply reply = outcome instanceof RunOutcome.Done done ? done.replies().getFirst() : Reply.NULL;
+    private void executed(Sent sent, RedisOutcome outcome) {
+        Reply reply = outcome instanceof RedisOutcome.Done done ? done.replies().getFirst() : Reply.NULL;
         if (reply instanceof Reply.Array(List<Reply> replies)) {
             applied(
                     sent,
@@ -293,7 +293,7 @@ public final class TransactionCalls {
             conditionFailed(sent);
         } else {
             requireFaults(sent.faultFree(), outcome);
-            if (!(outcome instanceof RunOutcome.Unknown)) {
+            if (!(outcome instanceof RedisOutcome.Unknown)) {
                 rejected.add(sent.call());
             }
         }
@@ -346,7 +346,7 @@ public final class TransactionCalls {
                                     "RPUSH", key, Bytes.utf8("x".repeat(cluster.hasCollections() ? 1_500 : 1)));
                     });
         }
-        request(worker, run(new Unit(commands, true, Map.of()), true), _ -> {});
+        request(worker, run(new AtomicCommand(commands, true, Map.of()), true), _ -> {});
     }
 
     private void list(SimulatedWorker worker, boolean faultFree) {
@@ -434,7 +434,7 @@ public final class TransactionCalls {
             }
         }
         for (int partition = 0; partition < partitions; partition++) {
-            Optional<Record> open = steps.slots(partition).findFirst();
+            Optional<Record> open = steps.rows(partition).findFirst();
             if (open.isPresent()) {
                 throw new Violation(
                         Invariant.TRANSACTIONS_END,

@@ -180,14 +180,14 @@ class LessonTest {
     void aKeyStaysLockedUntilTheNextCoordinatorAbortsOrFinishesTheCommit() throws BadLinkException {
         String responses = "ok unknown z=1 a=1 ok z=3 a=3";
         Played played = play("transaction", responses, responses);
-        Side home = played.quorate();
+        Side coordinator = played.quorate();
         Side participant = played.beside();
 
-        assertThat(participant.film().trace()).isEqualTo(home.film().trace());
-        assertThat(home.at(3)).noneMatch(RecordedWorker.ReplicaView::leads);
+        assertThat(participant.film().trace()).isEqualTo(coordinator.film().trace());
+        assertThat(coordinator.at(3)).noneMatch(RecordedWorker.ReplicaView::leads);
         assertThat(participant.film().calls().get(2).until())
-                .isGreaterThan(home.stops().get(2).at());
-        assertThat(home.leaderAt(5).value()).isEqualTo("3");
+                .isGreaterThan(coordinator.stops().get(2).at());
+        assertThat(coordinator.leaderAt(5).value()).isEqualTo("3");
         assertThat(IntStream.rangeClosed(1, 6).mapToObj(participant::leaderAt))
                 .map(leader -> leader.value() + (leader.locked() ? " locked" : ""))
                 .containsExactly("1", "1 locked", "1 locked", "1", "1 locked", "3");

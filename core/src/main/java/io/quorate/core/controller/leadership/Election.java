@@ -110,7 +110,7 @@ public final class Election {
 
     /** Whether the member is healthy and intact, and the term was not started to replace it. */
     private boolean isSuitable(PartitionTracker tracker, Member member) {
-        return workers.healthy(member) && !tracker.isDamaged(member) && !tracker.avoided.equals(Optional.of(member));
+        return workers.healthy(member) && !tracker.isCorrupted(member) && !tracker.avoided.equals(Optional.of(member));
     }
 
     /** Prefers suitable members, then those in the leader region, then the configuration's order. */

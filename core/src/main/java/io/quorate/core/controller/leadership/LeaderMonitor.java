@@ -99,7 +99,7 @@ public final class LeaderMonitor {
         }
         Optional<String> suspicion = suspicion(partition, worker)
                 .filter(reason -> othersCanElect(partition, leader) && othersCanCommit(partition, leader))
-                .or(() -> damage(partition, leader, tracker))
+                .or(() -> corrupt(partition, leader, tracker))
                 .filter(reason -> worker.failoverLimiter.allows(now));
         if (suspicion.isPresent()) {
             worker.failoverLimiter.recordFailover(now);
@@ -141,13 +141,13 @@ public final class LeaderMonitor {
                 .anyMatch(member -> !member.equals(leader) && workers.healthy(member));
     }
 
-    /** A damaged leader is replaced only once another member is intact and has nearly caught up. */
-    private Optional<String> damage(PartitionState partition, Member leader, PartitionTracker tracker) {
+    /** A corrupted leader is replaced only once another member is intact and has nearly caught up. */
+    private Optional<String> corrupt(PartitionState partition, Member leader, PartitionTracker tracker) {
         boolean hasSuccessor = tracker.peers(partition)
                 .filter(peer -> peer.hasCaughtUp() && !peer.learner())
                 .map(PeerProgress::member)
-                .anyMatch(member -> workers.healthy(member) && !tracker.isDamaged(member));
-        return tracker.isDamaged(leader) && hasSuccessor && workers.canCommit(partition.configuration())
+                .anyMatch(member -> workers.healthy(member) && !tracker.isCorrupted(member));
+        return tracker.isCorrupted(leader) && hasSuccessor && workers.canCommit(partition.configuration())
                 ? Optional.of(leader.worker() + " has a corrupt replica")
                 : Optional.empty();
     }

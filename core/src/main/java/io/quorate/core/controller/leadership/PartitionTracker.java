@@ -121,7 +121,7 @@ public final class PartitionTracker {
     }
 
     /** Whether the member reports unreadable state. */
-    public boolean isDamaged(Member member) {
+    public boolean isCorrupted(Member member) {
         PartitionReport report = reports.get(member.worker());
         return report != null && report.damaged();
     }

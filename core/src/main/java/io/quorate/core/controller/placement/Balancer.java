@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * Rebalances a healthy cluster. Leadership returns to each partition's preferred leader, the first member of its
  * configuration, as in Kafka. Preferred leaders and replicas are then spread evenly over workers, zones and regions.
  *
- * <p>{@code maxConcurrentMoves} limits the moves to each worker, and those of a small cluster in total. Within a region leadership moves only when the logs are equal.
+ * <p>{@code maxConcurrentMoves} limits the moves to each worker, and those of a small cluster in total. Within a region
+ * leadership moves only when the logs are equal.
  */
 public final class Balancer {
     /** One leadership transfer per this many partitions may run at once, but at least {@code maxConcurrentMoves}. */
@@ -147,7 +148,7 @@ public final class Balancer {
     }
 
     private static boolean isNearlyCaughtUp(PartitionState partition, Member member, PartitionTracker tracker) {
-        return !tracker.isDamaged(member)
+        return !tracker.isCorrupted(member)
                 && (partition.isLedBy(member)
                         || tracker.peer(partition, member)
                                 .filter(PeerProgress::hasCaughtUp)
@@ -184,7 +185,7 @@ public final class Balancer {
 
     /** Whether the member is intact and fully caught up, and the term is old enough. */
     private static boolean mayLead(PartitionState partition, Member member, PartitionTracker tracker, Now now) {
-        return !tracker.isDamaged(member)
+        return !tracker.isCorrupted(member)
                 && now.hasElapsed(tracker.termSinceNanos, TRANSFER_INTERVAL_MILLIS)
                 && tracker.leaderReport(partition)
                         .filter(report -> report.peers().stream()

@@ -194,9 +194,9 @@ public final class Replacement {
                         : learner.hasCaughtUp());
     }
 
-    /** Intact replicas are never replaced by damaged ones only. */
+    /** Intact replicas are never replaced by corrupted ones only. */
     static boolean hasIntactMember(Configuration target, PartitionTracker tracker) {
-        return target.members().stream().anyMatch(member -> !tracker.isDamaged(member));
+        return target.members().stream().anyMatch(member -> !tracker.isCorrupted(member));
     }
 
     /** Whether enough members of the target have caught up for its leader to commit without delay. */

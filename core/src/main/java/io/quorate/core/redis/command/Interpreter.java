@@ -5,6 +5,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
@@ -16,7 +17,6 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.SpaceUse;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Runs one {@link Unit} on a {@link Keyspace}. Direct calls, the commands of a transaction and those of a script all
+ * Runs one {@link AtomicCommand} on a {@link Keyspace}. Direct calls, the commands of a transaction and those of a script all
  * reach their implementation through {@link #execute}.
  *
  * <p>As in Redis, an error does not undo the earlier changes of a transaction or script. Any limit that Redis does not have
@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 public final class Interpreter {
 
     /** Deletes a database's keys in one partition. Only a gateway sends it, because ALLOW_FLUSH is its setting. */
-    public static final Unit FLUSH = Unit.of(new Arguments(List.of(Bytes.utf8("FLUSHDB"))));
+    public static final AtomicCommand FLUSH = AtomicCommand.of(new Arguments(List.of(Bytes.utf8("FLUSHDB"))));
 
     /** The work that a script is charged for a command, in addition to the bytes that the command touches. */
     private static final int CALL_WORK = 40;
@@ -68,7 +68,7 @@ public final class Interpreter {
     private final Scope scope;
     private final int database;
 
-    /** Whether a transaction or script runs, so that a command may not be the unit's first. */
+    /** Whether a transaction or script runs, so that a command may not be the atomic command's first. */
     private boolean isCompound;
 
     private SpaceUse spaceUse = SpaceUse.NONE;
@@ -80,10 +80,12 @@ public final class Interpreter {
         this.database = keyspace.context().database();
     }
 
-    public Reply run(Unit unit) {
-        Reply reply = unit.isTransaction()
-                ? transaction(unit)
-                : unit.equals(FLUSH) ? flush() : direct(unit.commands().getFirst());
+    public Reply run(AtomicCommand atomicCommand) {
+        Reply reply = atomicCommand.isTransaction()
+                ? transaction(atomicCommand)
+                : atomicCommand.equals(FLUSH)
+                        ? flush()
+                        : direct(atomicCommand.commands().getFirst());
         // With the earlier replies to its request, it must fit into one frame.
         if (Reply.size(reply) > Budget.MAX_READ_BYTES + (long) Budget.MAX_ELEMENTS * Reply.HEADER_BYTES) {
             keyspace.budget().exceed("the reply has more than " + Budget.MAX_READ_BYTES + " bytes");
@@ -100,15 +102,15 @@ public final class Interpreter {
         return Reply.OK;
     }
 
-    private Reply transaction(Unit unit) {
-        for (Map.Entry<Bytes, Revision> watched : unit.watched().entrySet()) {
+    private Reply transaction(AtomicCommand atomicCommand) {
+        for (Map.Entry<Bytes, Revision> watched : atomicCommand.watched().entrySet()) {
             if (!keyspace.revision(watched.getKey()).equals(watched.getValue())) {
                 return new Reply.NullArray();
             }
         }
         isCompound = true;
-        List<Reply> replies = new ArrayList<>(unit.commands().size());
-        for (Arguments command : unit.commands()) {
+        List<Reply> replies = new ArrayList<>(atomicCommand.commands().size());
+        for (Arguments command : atomicCommand.commands()) {
             if (keyspace.touchedBytes() > Budget.MAX_TOUCHED_BYTES) {
                 keyspace.budget()
                         .exceed("the commands of a transaction can process at most " + Budget.MAX_TOUCHED_BYTES
@@ -122,7 +124,7 @@ public final class Interpreter {
         return new Reply.Array(replies);
     }
 
-    /** The work that the unit has cost its worker. */
+    /** The work that the atomic command has cost its worker. */
     public long work() {
         return CALL_WORK
                 + arguments * ARGUMENT_WORK
@@ -200,8 +202,9 @@ public final class Interpreter {
                             .<Reply>map(Errors::failure)
                             .orElseGet(() -> execute(spec, command)))
                     .orElseGet(() -> unknown(command));
-            long bytes =
-                    keyspace.touchedBytes() - touchedBefore + Unit.of(command).bytes();
+            long bytes = keyspace.touchedBytes()
+                    - touchedBefore
+                    + AtomicCommand.of(command).bytes();
             budget().charge((long) CALL_WORK * Math.ceilDiv(argv.size(), 3) + bytes / BYTES_PER_WORK);
             return reply;
         }

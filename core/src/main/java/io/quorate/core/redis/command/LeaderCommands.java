@@ -2,11 +2,11 @@ package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.LeaderCommand;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.collection.HashCommands;
 import io.quorate.core.redis.collection.ListCommands;
 import io.quorate.core.redis.collection.SetCommands;
@@ -63,10 +63,10 @@ public final class LeaderCommands {
         return List.copyOf(BY_NAME.values());
     }
 
-    /** Returns the stored keys that a unit watches or declares. */
-    public static List<Bytes> storedKeys(Unit unit, int database) {
-        List<Bytes> keys = new ArrayList<>(unit.watched().keySet());
-        for (Arguments command : unit.commands()) {
+    /** Returns the stored keys that an atomic command watches or declares. */
+    public static List<Bytes> storedKeys(AtomicCommand atomicCommand, int database) {
+        List<Bytes> keys = new ArrayList<>(atomicCommand.watched().keySet());
+        for (Arguments command : atomicCommand.commands()) {
             find(command)
                     .or(() -> TransferCommands.find(command))
                     .ifPresent(spec -> spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key))));
@@ -83,11 +83,11 @@ public final class LeaderCommands {
                 : BLIND.contains(name);
     }
 
-    /** Returns the stored keys that a unit only watches, or uses in {@linkplain #isBlind blind} commands. */
-    public static Set<Bytes> blindKeys(Unit unit, int database) {
-        Set<Bytes> blind = new LinkedHashSet<>(unit.watched().keySet());
+    /** Returns the stored keys that an atomic command only watches, or uses in {@linkplain #isBlind blind} commands. */
+    public static Set<Bytes> blindKeys(AtomicCommand atomicCommand, int database) {
+        Set<Bytes> blind = new LinkedHashSet<>(atomicCommand.watched().keySet());
         Set<Bytes> others = new LinkedHashSet<>();
-        for (Arguments command : unit.commands()) {
+        for (Arguments command : atomicCommand.commands()) {
             CommandSpec<LeaderCommand> spec = find(command).orElse(null);
             if (spec == null || spec.family() == CommandFamily.SCRIPT) {
                 return new LinkedHashSet<>();

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * KEYS, SCAN and DBSIZE inside a script or transaction, where they see the unit's own changes. They need a database that
- * is in one partition. A gateway serves the direct calls, which have no {@link Budget}.
+ * KEYS, SCAN and DBSIZE inside a script or transaction, where they see the atomic command's own changes. They need a
+ * database that is in one partition. A gateway serves the direct calls, which have no {@link Budget}.
  */
 public final class ListingCalls {
-    /** SCAN examines at least this many keys, because each page makes the unit run again. */
+    /** SCAN examines at least this many keys, because each page makes the atomic command run again. */
     private static final int MIN_SCAN_KEYS = 1_000;
 
     /** A cursor is these bytes and the next key, as a decimal number. It therefore needs no state. */

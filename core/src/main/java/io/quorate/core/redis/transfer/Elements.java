@@ -28,7 +28,10 @@ public final class Elements {
     /** A slice ends once it has this many bytes. */
     private static final long SLICE_BYTES = 4 << 20;
 
-    /** The elements that are read between two checks of the size. Even the largest stay within the budget of a unit. */
+    /**
+     * The elements that are read between two checks of the size. Even the largest stay within the budget of an atomic
+     * command.
+     */
     private static final int STEP = 4;
 
     private static final List<Kind> KINDS = List.of(Kind.values());

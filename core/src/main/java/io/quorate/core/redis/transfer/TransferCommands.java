@@ -9,6 +9,7 @@ import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
@@ -16,7 +17,6 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.Unit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,9 +57,9 @@ public final class TransferCommands {
                 .findFirst();
     }
 
-    /** Returns a unit whose reply is a {@link #page}, an error, or null if the key does not exist. */
-    public static Unit read(Bytes key, long cursor, int limit) {
-        return Unit.of(new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit))));
+    /** Returns an atomic command whose reply is a {@link #page}, an error, or null if the key does not exist. */
+    public static AtomicCommand read(Bytes key, long cursor, int limit) {
+        return AtomicCommand.of(new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit))));
     }
 
     private static Reply runRead(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -95,21 +95,21 @@ public final class TransferCommands {
     }
 
     /**
-     * Returns a unit that adds elements to those under {@code source}, and moves the result to {@code target}. Its reply is
-     * OK, an error, or one of the constants of this class.
+     * Returns an atomic command that adds elements to those under {@code source}, and moves the result to {@code
+     * target}. Its reply is OK, an error, or one of the constants of this class.
      *
      * @param source a {@linkplain StagingKeys staging key}; empty for the first part
      * @param target the next staging key, or the collection's key for the last part
      * @param expected the revision that the collection's key must have; {@link Revision#NONE} if it must not exist
      */
-    public static Unit write(
+    public static AtomicCommand write(
             Bytes key,
             Bytes source,
             Bytes target,
             Optional<Revision> expected,
             Lifetime lifetime,
             List<Element> elements) {
-        return Unit.of(new Arguments(List.of(
+        return AtomicCommand.of(new Arguments(List.of(
                 text(WRITE.name()),
                 key,
                 source,

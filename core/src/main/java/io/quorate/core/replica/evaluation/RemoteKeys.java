@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of other partitions as the home of a transaction sees them, and the changes that it makes to them. A key is
+ * The keys of other partitions as the coordinator of a transaction sees them, and the changes that it makes to them. A key is
  * evaluated at the revision and log time of its partition's intent.
  *
  * <p>The IDs of collections are unique only within a partition, so those of other partitions get aliases here.
@@ -55,7 +55,7 @@ public final class RemoteKeys {
     /** Pages to read from a partition, by their keys there and here. */
     public record MissedPages(int partition, Revision intent, List<Bytes> keys, List<Bytes> aliases) {}
 
-    private final int home;
+    private final int coordinator;
     private final List<Part> parts = new ArrayList<>(2);
     private final Map<Bytes, Key> keys = new LinkedHashMap<>();
     private final Map<Bytes, Owner> owners = new LinkedHashMap<>();
@@ -63,8 +63,8 @@ public final class RemoteKeys {
     private final Set<Bytes> missedPages = new LinkedHashSet<>();
     private long bytes;
 
-    public RemoteKeys(int home) {
-        this.home = home;
+    public RemoteKeys(int coordinator) {
+        this.coordinator = coordinator;
     }
 
     public void add(int partition, List<KeyUse> uses, TransactionReply.Records reply) {
@@ -124,9 +124,9 @@ public final class RemoteKeys {
         return has(key) ? key(key).part().reply.revision() : local;
     }
 
-    /** Turns an ID that is new in the home partition into one that is new in all. */
+    /** Turns an ID that is new in the coordinating partition into one that is new in all. */
     public Bytes newId(Bytes local) {
-        return this == NONE ? local : PageKeys.qualified(local, home);
+        return this == NONE ? local : PageKeys.qualified(local, coordinator);
     }
 
     /** Takes the change if its key is remote. The key of a collection must be changed before its pages. */

@@ -8,9 +8,9 @@ import io.quorate.api.Revision;
 import io.quorate.api.SessionSequence;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.SessionState;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.wire.SessionStateCodecV1;
@@ -51,7 +51,7 @@ public final class Sessions {
     /** Returns the change that opens a session for the user. */
     public Change open(String user, Revision revision, long logTimeMillis) {
         return new Change.RecordOutcome(
-                IdempotencyIds.ofSession(revision), record(SessionState.NEW, user, revision, logTimeMillis));
+                SystemKeys.ofSession(revision), record(SessionState.NEW, user, revision, logTimeMillis));
     }
 
     /** Whether the session has expired at that log time. */
@@ -110,8 +110,8 @@ public final class Sessions {
             Revision revision,
             long logTimeMillis) {
         String owner = user.isEmpty() ? session.origin() : user;
-        return new Change.RenewSession(
-                IdempotencyIds.of(write),
+        return new Change.PutSystem(
+                SystemKeys.of(write),
                 record(state(session, write).with(write.sequence(), outcome), owner, revision, logTimeMillis));
     }
 

@@ -8,8 +8,8 @@ import io.quorate.core.replica.state.WorkerContext;
 /**
  * Repairs a replica with unreadable stored state by fetching a snapshot from its leader.
  *
- * <p>The replica's log is intact, so its acknowledgements and fence replies remain valid. A damaged follower serves no
- * reads. A damaged leader serves the readable keys until the controller has elected another leader.
+ * <p>The replica's log is intact, so its acknowledgements and fence replies remain valid. A corrupted follower serves no
+ * reads. A corrupted leader serves the readable keys until the controller has elected another leader.
  */
 public final class CorruptionRepair {
     /** The delay between repair requests. Each request restarts a transfer in progress. */
@@ -29,8 +29,8 @@ public final class CorruptionRepair {
     }
 
     public void found() {
-        if (!replica.isDamaged()) {
-            replica.damaged();
+        if (!replica.isCorrupted()) {
+            replica.corrupted();
             notBeforeNanos = context.nanos();
             context.reports.changed(replica.partition);
             context.emit(new Effect.ReportNow());
@@ -40,7 +40,7 @@ public final class CorruptionRepair {
 
     /** Requests a snapshot, unless one is being received. */
     public void poll() {
-        if (!replica.isDamaged()) {
+        if (!replica.isCorrupted()) {
             return;
         }
         boolean due = context.nanos() >= notBeforeNanos

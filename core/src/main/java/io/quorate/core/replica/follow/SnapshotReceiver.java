@@ -91,11 +91,11 @@ public final class SnapshotReceiver {
     }
 
     /**
-     * Whether the snapshot may replace a state that differs or is damaged. It must not be older than that state,
+     * Whether the snapshot may replace a state that differs or is corrupted. It must not be older than that state,
      * because entries that were applied since may exist nowhere else.
      */
     private boolean canRepair(LogPosition position) {
-        return (consistencyCheck.awaitsRepair() || replica.isDamaged())
+        return (consistencyCheck.awaitsRepair() || replica.isCorrupted())
                 && position.index() >= replica.table().applied().index();
     }
 

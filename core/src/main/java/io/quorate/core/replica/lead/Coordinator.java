@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A leader as the home of transactions: it knows which may still commit, logs their decisions, and sends those to the
+ * A leader as the coordinator of transactions: it knows which may still commit, logs their decisions, and sends those to the
  * participants until they have applied them. Aborts are not logged: whatever it does not know has aborted (presumed abort).
  */
 final class Coordinator implements LeaderComponent {
@@ -32,12 +32,12 @@ final class Coordinator implements LeaderComponent {
     private static final long DELAY_NANOS = 50 * Now.NANOS_PER_MILLI;
 
     private static final class Decided {
-        final int slot;
+        final int row;
         final TransactionId id;
         final Map<Integer, Entry> unacknowledged;
 
-        Decided(int slot, Decision decision) {
-            this.slot = slot;
+        Decided(int row, Decision decision) {
+            this.row = row;
             this.id = decision.id();
             this.unacknowledged = new TreeMap<>(decision.changes());
         }
@@ -46,7 +46,7 @@ final class Coordinator implements LeaderComponent {
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final Lease lease;
     private final CommitQueue commits;
     private final TransactionLog log;
@@ -62,7 +62,7 @@ final class Coordinator implements LeaderComponent {
         this.replica = leader.replica();
         this.context = leader.worker();
         this.term = leader.term();
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.lease = leader.lease();
         this.commits = leader.commits();
         this.log = log;
@@ -81,8 +81,8 @@ final class Coordinator implements LeaderComponent {
         return active.size() + decisions.size() + pauses.waiting() >= TransactionLog.MAX_OPEN;
     }
 
-    void inherit(int slot, Decision decision) {
-        decisions.put(decision.id(), new Decided(slot, decision));
+    void inherit(int row, Decision decision) {
+        decisions.put(decision.id(), new Decided(row, decision));
         if (context.rules.resumesDecisions()) {
             sendCommits(decision.id());
         }
@@ -111,7 +111,7 @@ final class Coordinator implements LeaderComponent {
                 && (decisions.containsKey(id)
                         ? context.rules.sendsOnlyCommittedDecisions()
                         : context.rules.holdsLocksUntilCommit());
-        commits.await(waits ? batch.lastAssignedIndex() : 0, () -> {
+        commits.await(waits ? openEntry.lastAssignedIndex() : 0, () -> {
             active.remove(id);
             Decided decided = decisions.get(id);
             for (int partition : participants) {
@@ -156,7 +156,7 @@ final class Coordinator implements LeaderComponent {
 
     /** Removes the decisions that all participants have applied, if that costs no entry of its own. */
     void flush() {
-        if (!finished.isEmpty() && !batch.openChanges().isEmpty()) {
+        if (!finished.isEmpty() && !openEntry.openChanges().isEmpty()) {
             forget();
         }
     }
@@ -164,7 +164,7 @@ final class Coordinator implements LeaderComponent {
     private void forget() {
         for (Decided decided : finished) {
             decisions.remove(decided.id);
-            log.remove(decided.slot);
+            log.remove(decided.row);
         }
         finished.clear();
     }

@@ -7,9 +7,9 @@ import io.quorate.api.Record;
 import io.quorate.api.SessionSequence;
 import io.quorate.api.WriteName;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.replica.evaluation.IdempotencyRecords;
 import io.quorate.core.replica.evaluation.Sessions;
 import io.quorate.core.replica.state.PendingWrite;
@@ -22,20 +22,20 @@ import java.util.Optional;
  */
 final class Deduplicator {
     private final int partition;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final IdempotencyRecords records;
     private final Sessions sessions;
 
     Deduplicator(LeaderContext leader) {
         this.partition = leader.replica().partition;
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.records =
                 new IdempotencyRecords(leader.worker().settings, leader.term().configuration());
         this.sessions = new Sessions(leader.worker().settings, leader.worker().rules);
     }
 
     /** Returns how a retry or an invalid write continues; empty if the write is new. */
-    Optional<Next> intercept(Writes.Attempt attempt, WriteName writeId) {
+    Optional<Next> intercept(WriteEvaluator.Attempt attempt, WriteName writeId) {
         if (writeId instanceof SessionSequence write && write.session().partition() != partition) {
             return Optional.of(new Next.Reject(
                     Problem.BAD_REQUEST,
@@ -52,27 +52,28 @@ final class Deduplicator {
         };
     }
 
-    private static Optional<Record> storedRecord(Writes.Attempt attempt, WriteName writeId) {
-        return attempt.view.read(Space.IDEMPOTENCY, IdempotencyIds.of(writeId));
+    private static Optional<Record> storedRecord(WriteEvaluator.Attempt attempt, WriteName writeId) {
+        return attempt.view.read(Space.SYSTEM, SystemKeys.of(writeId));
     }
 
-    private Optional<Next> interceptKeyed(Writes.Attempt attempt, IdempotencyKey key, Optional<Record> first) {
+    private Optional<Next> interceptKeyed(WriteEvaluator.Attempt attempt, IdempotencyKey key, Optional<Record> first) {
         if (first.isPresent()) {
-            if (!first.get().expiredAt(batch.logTimeMillis())) {
+            if (!first.get().expiredAt(openEntry.logTimeMillis())) {
                 return Optional.of(attempt.replay(records.replay(key, first.get())));
             }
-            batch.expire(new Change.Expire(Space.IDEMPOTENCY, key.id()));
+            openEntry.expire(new Change.Expire(Space.SYSTEM, key.id()));
         }
-        return records.rejection(batch.idempotencyRecords()).map(attempt::refuse);
+        return records.rejection(openEntry.idempotencyRecords()).map(attempt::refuse);
     }
 
     /** A session is reported as ended only once log time has reached its expiry, so that no later leader accepts its writes. */
-    private Optional<Next> interceptSequenced(Writes.Attempt attempt, SessionSequence write, Optional<Record> session) {
+    private Optional<Next> interceptSequenced(
+            WriteEvaluator.Attempt attempt, SessionSequence write, Optional<Record> session) {
         if (session.isEmpty()) {
             return Optional.of(attempt.confirm(sessions.ended(write)));
         }
-        if (sessions.hasEnded(session.get(), batch.logTimeMillis())) {
-            batch.advanceTimeTo(session.get().expiresMillis());
+        if (sessions.hasEnded(session.get(), openEntry.logTimeMillis())) {
+            openEntry.advanceTimeTo(session.get().expiresMillis());
             return Optional.of(attempt.replay(sessions.ended(write)));
         }
         return switch (sessions.evaluate(attempt.origin.user(), write, session.get(), records)) {
@@ -83,21 +84,21 @@ final class Deduplicator {
     }
 
     /** An entry opens at most one session, because its position is the session ID. */
-    Next openSession(Writes.Attempt attempt) {
-        Optional<Outcome> full = records.rejection(batch.idempotencyRecords());
+    Next openSession(WriteEvaluator.Attempt attempt) {
+        Optional<Outcome> full = records.rejection(openEntry.idempotencyRecords());
         if (full.isPresent()) {
             return attempt.refuse(full.get());
         }
-        batch.makeRoomFor(List.of(), Optional.of(IdempotencyIds.ofSession(batch.revision())));
-        batch.add(sessions.open(attempt.origin.user(), batch.revision(), batch.logTimeMillis()));
-        return attempt.logged(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
+        openEntry.makeRoomFor(List.of(), Optional.of(SystemKeys.ofSession(openEntry.revision())));
+        openEntry.add(sessions.open(attempt.origin.user(), openEntry.revision(), openEntry.logTimeMillis()));
+        return attempt.logged(PendingWrite.evaluated(attempt.origin, openEntry.revision(), false, Optional.empty()));
     }
 
     /** Logs a write's outcome in the open entry: with the write's effect, or alone for a rejected write. */
-    void recordOutcome(Writes.Attempt attempt, WriteName writeId, PendingWrite write) {
+    void recordOutcome(WriteEvaluator.Attempt attempt, WriteName writeId, PendingWrite write) {
         IdempotencyRecord outcome = IdempotencyRecords.outcome(writeId, write);
-        long logTimeMillis = batch.logTimeMillis();
-        batch.add(
+        long logTimeMillis = openEntry.logTimeMillis();
+        openEntry.add(
                 switch (writeId) {
                     case IdempotencyKey key -> records.store(key, outcome, write.revision, logTimeMillis);
                     case SessionSequence sequence ->

@@ -6,8 +6,8 @@ import io.quorate.api.Value;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.replica.catchup.LeaderTerm;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * Deletes expired records through the leader's log. The store finds them, so unexpired records cost no memory or work
  * here. Searches are paced, but after a full result the next one starts as soon as the deletions are applied.
  *
- * <p>Log time can jump forward between two terms, but not within one. A Redis slot record is therefore renewed instead of
+ * <p>Log time can jump forward between two terms, but not within one. A Redis retry record is therefore renewed instead of
  * deleted until this term has lasted for a whole TTL. Only then is it certain that its request is no longer retried.
  */
 public final class ExpirySweeper {
@@ -38,12 +38,12 @@ public final class ExpirySweeper {
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final NotificationSetting notifications;
     private final Locks locks;
 
-    /** The log time before which no slot record is deleted. */
-    private final long keepsSlotsUntilMillis;
+    /** The log time before which no retry record is deleted. */
+    private final long keepsRetriesUntilMillis;
 
     private long nextMillis;
     private boolean searching;
@@ -57,9 +57,9 @@ public final class ExpirySweeper {
         this.replica = leader.replica();
         this.context = leader.worker();
         this.term = leader.term();
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.notifications = notifications;
-        this.keepsSlotsUntilMillis = batch.logTimeMillis() + context.settings.idempotencyMillis();
+        this.keepsRetriesUntilMillis = openEntry.logTimeMillis() + context.settings.idempotencyMillis();
         this.nextMillis = Long.MIN_VALUE;
         this.notBeforeNanos = context.nanos();
     }
@@ -69,7 +69,7 @@ public final class ExpirySweeper {
             switch (change) {
                 case Change.Put put -> expires(put.record());
                 case Change.RecordOutcome recorded -> expires(recorded.record());
-                case Change.RenewSession renew -> expires(renew.record());
+                case Change.PutSystem renew -> expires(renew.record());
                 default -> {}
             }
         }
@@ -91,7 +91,7 @@ public final class ExpirySweeper {
         if (searching || awaitsCommit || nextMillis == Record.NEVER) {
             return;
         }
-        long logTime = batch.logTimeMillis();
+        long logTime = openEntry.logTimeMillis();
         if (logTime < nextMillis || context.nanos() < notBeforeNanos) {
             wake();
             return;
@@ -106,7 +106,7 @@ public final class ExpirySweeper {
         if (searching) {
             return;
         }
-        long millis = Math.min(MAX_WAIT_MILLIS, Math.max(0, nextMillis - batch.logTimeMillis()));
+        long millis = Math.min(MAX_WAIT_MILLIS, Math.max(0, nextMillis - openEntry.logTimeMillis()));
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + millis * Now.NANOS_PER_MILLI));
     }
 
@@ -125,26 +125,26 @@ public final class ExpirySweeper {
         if (events.isEmpty()) {
             return;
         }
-        List<Bytes> slots = new ArrayList<>();
+        List<Bytes> retryIds = new ArrayList<>();
         int locked = 0;
         for (Expiries.Due due : expiries.due()) {
-            if (logTimeMillis < keepsSlotsUntilMillis
-                    && due.space() == Space.IDEMPOTENCY
-                    && IdempotencyIds.isSlotId(due.key())) {
-                slots.add(due.key());
+            if (logTimeMillis < keepsRetriesUntilMillis
+                    && due.space() == Space.SYSTEM
+                    && SystemKeys.isRetryId(due.key())) {
+                retryIds.add(due.key());
             } else if (due.space() == Space.KEYS && !locks.isEmpty() && locks.blocks(Claim.toRead(due.key()))) {
                 locked++;
             } else {
-                batch.expired(due, events.get());
+                openEntry.expired(due, events.get());
             }
         }
         nextMillis = locked > 0 ? Math.min(nextMillis, logTimeMillis) : nextMillis;
         boolean isFull = expiries.due().size() >= MAX_FOUND && locked < MAX_FOUND;
-        RunView view = new RunView(leader);
-        slots.forEach(id -> view.read(Space.IDEMPOTENCY, id));
+        RequestView view = new RequestView(leader);
+        retryIds.forEach(id -> view.read(Space.SYSTEM, id));
         Runnable finish = () -> {
             if (!term.hasEnded()) {
-                boolean isComplete = renew(slots, view);
+                boolean isComplete = renew(retryIds, view);
                 searched(logTimeMillis, expiries, !isComplete || isFull);
             }
         };
@@ -155,19 +155,20 @@ public final class ExpirySweeper {
         }
     }
 
-    /** Renews the slot records that are still expired; returns false if some are left for the next search. */
-    private boolean renew(List<Bytes> slots, RunView view) {
+    /** Renews the retry records that are still expired; returns false if some are left for the next search. */
+    private boolean renew(List<Bytes> retryIds, RequestView view) {
         long bytes = 0;
-        for (Bytes id : slots) {
-            Optional<Record> found = view.read(Space.IDEMPOTENCY, id);
-            if (view.hasMisses() || bytes >= Batch.MAX_BYTES) {
+        for (Bytes id : retryIds) {
+            Optional<Record> found = view.read(Space.SYSTEM, id);
+            if (view.hasMisses() || bytes >= OpenEntry.MAX_BYTES) {
                 return false;
             }
-            if (found.isPresent() && found.get().expiredAt(batch.logTimeMillis())) {
-                batch.makeRoomFor(List.of(), Optional.of(id));
+            if (found.isPresent() && found.get().expiredAt(openEntry.logTimeMillis())) {
+                openEntry.makeRoomFor(List.of(), Optional.of(id));
                 Value replies = found.get().value();
-                batch.add(new Change.RenewSession(
-                        id, Record.of(replies, batch.revision(), batch.logTimeMillis(), keepsSlotsUntilMillis)));
+                openEntry.add(new Change.PutSystem(
+                        id,
+                        Record.of(replies, openEntry.revision(), openEntry.logTimeMillis(), keepsRetriesUntilMillis)));
                 bytes += replies.bytes().length();
             }
         }
@@ -178,7 +179,7 @@ public final class ExpirySweeper {
         searching = false;
         nextMillis = Math.min(nextMillis, more ? logTimeMillis : expiries.nextMillis());
         notBeforeNanos = context.nanos() + (more ? 0 : PAUSE_NANOS);
-        notBeforeIndex = more ? batch.lastAssignedIndex() : 0;
+        notBeforeIndex = more ? openEntry.lastAssignedIndex() : 0;
         if (nextMillis != Record.NEVER) {
             wake();
         }

@@ -16,7 +16,7 @@ import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
 import io.quorate.core.port.Expiries;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.catchup.Replicator;
@@ -54,11 +54,11 @@ import java.util.List;
  * <ul>
  * <li>Replication: {@link LeaderTerm} tracks the peers, {@link Replicator} sends to them, and {@link StallDetector}
  *     detects a lost quorum.
- * <li>Writes: each is a {@link PipelineRequest}, which {@link Writes} or {@link Runs} evaluates into the {@link Batch}.
+ * <li>Writes: each is a {@link PipelineRequest}, which {@link WriteEvaluator} or {@link RedisEvaluator} evaluates into the {@link OpenEntry}.
  *     {@link WriteResponder} waits for further acknowledgments, and {@link Waiters} orders blocking commands.
  * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
- * <li>Transactions across partitions: the {@link Coordinator} decides those whose home this is, the {@link Participant}
+ * <li>Transactions across partitions: the {@link Coordinator} decides those whose first key is here, the {@link Participant}
  *     takes part in the others, and requests wait for their {@link Locks}.
  * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
  *     BackupStream} streams committed entries to a backup.
@@ -71,15 +71,15 @@ public final class Leader {
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final Replicator replicator;
     private final WriteTracer tracer;
     private final WriteResponder responder;
     private final Lease lease;
     private final Reads reads;
     private final StallDetector stall;
-    private final Writes writes;
-    private final Runs runs;
+    private final WriteEvaluator writes;
+    private final RedisEvaluator redis;
     private final Scans scans;
     private final Watches watches;
     private final Feeds feeds;
@@ -103,7 +103,7 @@ public final class Leader {
         this.context = context;
         this.barrier = replica.log().last().index() + 1;
         this.term = new LeaderTerm(replica, context.self, directive.term(), directive.configuration());
-        this.batch = new Batch(replica, context, directive.term());
+        this.openEntry = new OpenEntry(replica, context, directive.term());
         this.tracer = new WriteTracer(replica, context, term);
         this.replicator = add(new Replicator(replica, context, term, tracer));
         this.responder = add(new WriteResponder(context, term, replica.responder(), tracer));
@@ -112,7 +112,7 @@ public final class Leader {
                 replica,
                 context,
                 term,
-                batch,
+                openEntry,
                 lease,
                 add(new Locks(replica.partition, context)),
                 add(new PendingLoads(replica)),
@@ -120,11 +120,11 @@ public final class Leader {
         this.stall = add(new StallDetector(replica, context, lease));
         WriteLimits limits = new WriteLimits(shared, stall, responder);
         NotificationSetting notifications = new NotificationSetting(shared);
-        this.transactionLog = new TransactionLog(batch);
+        this.transactionLog = new TransactionLog(openEntry);
         this.coordinator = add(new Coordinator(shared, transactionLog));
         this.participant = add(new Participant(shared, limits, transactionLog));
-        this.writes = new Writes(shared, limits, responder);
-        this.runs = new Runs(shared, limits, notifications, coordinator);
+        this.writes = new WriteEvaluator(shared, limits, responder);
+        this.redis = new RedisEvaluator(shared, limits, notifications, coordinator);
         this.reads = add(new Reads(shared));
         this.scans = new Scans(shared, reads);
         this.watches = new Watches(replica, context, lease, barrier);
@@ -132,7 +132,7 @@ public final class Leader {
         this.backupStream = new BackupStream(replica, context, lease);
         this.sweeper = new ExpirySweeper(shared, notifications);
         this.barrierQueue = add(new BarrierQueue(replica, context));
-        components.addAll(List.of(runs.waiters(), watches.polls(), feeds.polls()));
+        components.addAll(List.of(redis.waiters(), watches.polls(), feeds.polls()));
         updateLearners(directive.learners());
     }
 
@@ -143,7 +143,7 @@ public final class Leader {
 
     public void start() {
         replica.transactions().load();
-        batch.add(new Change.Barrier());
+        openEntry.add(new Change.Barrier());
         flush();
         establishIfReady();
     }
@@ -202,7 +202,7 @@ public final class Leader {
                                 AtomicLimit.MAX_BYTES));
             case ClientRequest.Step step -> handleStep(origin, step, deadlineNanos);
             case ClientRequest.Read(ReadRequest read) -> reads.read(origin, read.key(), deadlineNanos);
-            case ClientRequest.Run(RunRequest run) -> runs.run(origin, run, deadlineNanos);
+            case ClientRequest.Redis(RedisBatch batch) -> redis.submit(origin, batch, deadlineNanos);
             case ClientRequest.Scan(ScanRequest scan, boolean avoidsTransactions) ->
                 scans.scan(origin, scan, avoidsTransactions, deadlineNanos);
             case ClientRequest.Watch(WatchRequest watch) -> watches.watch(origin, watch, deadlineNanos);
@@ -255,15 +255,15 @@ public final class Leader {
 
     /** Appends an entry at which the replicas compare their states. */
     public void checksum(long comparison) {
-        batch.add(new Change.Checksum(comparison));
+        openEntry.add(new Change.Checksum(comparison));
     }
 
     /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
         shared.locks().serve();
-        runs.waiters().serve();
+        redis.waiters().serve();
         coordinator.flush();
-        batch.close();
+        openEntry.close();
         stall.batchFlushed();
         replicator.replicate();
     }
@@ -307,22 +307,22 @@ public final class Leader {
     }
 
     private void inheritTransactions() {
-        List<TransactionTable.Slot> oldestFirst = replica.transactions()
+        List<TransactionTable.Row> oldestFirst = replica.transactions()
                 .used()
-                .sorted(Comparator.comparing(slot -> slot.record.revision()))
+                .sorted(Comparator.comparing(row -> row.record.revision()))
                 .toList();
-        for (TransactionTable.Slot slot : oldestFirst) {
-            transactionLog.inherit(slot.number);
-            if (slot.content() instanceof TransactionRecord.Decision decision) {
-                coordinator.inherit(slot.number, decision);
+        for (TransactionTable.Row row : oldestFirst) {
+            transactionLog.inherit(row.number);
+            if (row.content() instanceof TransactionRecord.Decision decision) {
+                coordinator.inherit(row.number, decision);
             } else if (context.rules.inheritsIntents()) {
-                participant.inherit(slot.number, (TransactionRecord.Intent) slot.content(), slot.record);
+                participant.inherit(row.number, (TransactionRecord.Intent) row.content(), row.record);
             }
         }
     }
 
     public void applied(Entry entry) {
-        batch.applied(entry);
+        openEntry.applied(entry);
         sweeper.applied(entry);
         backupStream.emitApplied();
     }
@@ -355,7 +355,7 @@ public final class Leader {
         }
     }
 
-    /** Sends a snapshot to a peer whose state has diverged or is damaged. */
+    /** Sends a snapshot to a peer whose state has diverged or is corrupted. */
     public void repair(String worker) {
         term.peers().stream()
                 .filter(progress -> progress.member.worker().equals(worker))
@@ -364,7 +364,7 @@ public final class Leader {
 
     /** Runs the timers. */
     public void tick() {
-        batch.logOffset();
+        openEntry.logOffset();
         components.forEach(LeaderComponent::tick);
         if (isServing) {
             sweeper.tick();

@@ -13,7 +13,7 @@ record LeaderContext(
         Replica replica,
         WorkerContext worker,
         LeaderTerm term,
-        Batch batch,
+        OpenEntry openEntry,
         Lease lease,
         Locks locks,
         PendingLoads loads,

@@ -3,10 +3,10 @@ package io.quorate.core.replica.lead;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.KeyspaceEvents;
-import io.quorate.core.wire.RunCodecV1;
+import io.quorate.core.wire.RedisCodecV1;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,24 +20,24 @@ final class NotificationSetting {
 
     private final LeaderContext leader;
 
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private @Nullable KeyspaceEvents current;
 
     NotificationSetting(LeaderContext leader) {
         this.leader = leader;
 
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
     }
 
     /** Returns the setting. If it must be loaded first, the view has a miss and the result is invalid. */
-    KeyspaceEvents read(RunView view) {
+    KeyspaceEvents read(RequestView view) {
         if (current == null) {
-            Optional<Record> stored = view.read(Space.IDEMPOTENCY, IdempotencyIds.NOTIFICATIONS);
+            Optional<Record> stored = view.read(Space.SYSTEM, SystemKeys.NOTIFICATIONS);
             if (view.hasMisses()) {
                 return KeyspaceEvents.NONE;
             }
             current = stored.map(
-                            record -> RunCodecV1.decodeEvents(record.value().bytes()))
+                            record -> RedisCodecV1.decodeEvents(record.value().bytes()))
                     .orElse(KeyspaceEvents.NONE);
         }
         return current;
@@ -50,7 +50,7 @@ final class NotificationSetting {
     /** Returns the setting; or loads it, returns empty and calls back, also if the load fails. */
     Optional<KeyspaceEvents> readOrLoad(Runnable callback) {
 
-        RunView view = new RunView(leader);
+        RequestView view = new RequestView(leader);
         KeyspaceEvents events = read(view);
         if (!view.hasMisses()) {
             return Optional.of(events);
@@ -67,13 +67,13 @@ final class NotificationSetting {
     /** Logs the setting unless a later one is stored; returns the entry that must be committed for either. */
     long update(KeyspaceEvents events) {
         if (events.supersedes(Objects.requireNonNull(current))) {
-            batch.makeRoomFor(List.of(), Optional.of(IdempotencyIds.NOTIFICATIONS));
-            Value value = Value.raw(RunCodecV1.encode(events), "");
-            batch.add(new Change.RenewSession(
-                    IdempotencyIds.NOTIFICATIONS,
-                    Record.of(value, batch.revision(), batch.logTimeMillis(), Record.NEVER)));
+            openEntry.makeRoomFor(List.of(), Optional.of(SystemKeys.NOTIFICATIONS));
+            Value value = Value.raw(RedisCodecV1.encode(events), "");
+            openEntry.add(new Change.PutSystem(
+                    SystemKeys.NOTIFICATIONS,
+                    Record.of(value, openEntry.revision(), openEntry.logTimeMillis(), Record.NEVER)));
             current = events;
         }
-        return batch.lastAssignedIndex();
+        return openEntry.lastAssignedIndex();
     }
 }

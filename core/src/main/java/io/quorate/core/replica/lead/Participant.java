@@ -40,12 +40,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A leader's part in the transactions that other partitions decide: it locks keys, returns their records, and applies the
- * changes that the home sends. An intent never times out, because the transaction may have committed. The leader asks the
- * home about those that have grown old.
+ * A leader's part in the transactions that other partitions decide: it locks keys, returns their records, and applies
+ * the changes that the coordinator sends. An intent never times out, because the transaction may have committed. The
+ * leader asks the coordinator about those that have grown old.
  */
 final class Participant implements LeaderComponent {
-    /** The age at which the home is asked about an intent, and the pause between such questions. */
+    /** The age at which the coordinator is asked about an intent, and the pause between such questions. */
     private static final long ASK_NANOS = 200 * Now.NANOS_PER_MILLI;
 
     private static final long CALL_NANOS = 1_000 * Now.NANOS_PER_MILLI;
@@ -55,15 +55,15 @@ final class Participant implements LeaderComponent {
     private static final long PAGE_REPLY_BYTES = 2 << 20;
 
     private static final class Prepared {
-        final int slot;
+        final int row;
         final Claim claim;
         final Revision revision;
         final long logTimeMillis;
         final long sinceNanos;
         long askAtNanos;
 
-        Prepared(int slot, Claim claim, Revision revision, long logTimeMillis, long sinceNanos) {
-            this.slot = slot;
+        Prepared(int row, Claim claim, Revision revision, long logTimeMillis, long sinceNanos) {
+            this.row = row;
             this.claim = claim;
             this.revision = revision;
             this.logTimeMillis = logTimeMillis;
@@ -125,7 +125,7 @@ final class Participant implements LeaderComponent {
     private final Replica replica;
     private final WorkerContext context;
     private final LeaderTerm term;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final Lease lease;
     private final WriteLimits limits;
     private final Locks locks;
@@ -146,7 +146,7 @@ final class Participant implements LeaderComponent {
         this.replica = leader.replica();
         this.context = leader.worker();
         this.term = leader.term();
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.lease = leader.lease();
         this.limits = limits;
         this.locks = leader.locks();
@@ -154,10 +154,10 @@ final class Participant implements LeaderComponent {
         this.log = log;
     }
 
-    void inherit(int slot, Intent intent, Record record) {
+    void inherit(int row, Intent intent, Record record) {
         hold(
                 intent.id(),
-                new Prepared(slot, Claim.of(intent), record.revision(), record.modifiedMillis(), context.nanos()),
+                new Prepared(row, Claim.of(intent), record.revision(), record.modifiedMillis(), context.nanos()),
                 0);
     }
 
@@ -193,8 +193,9 @@ final class Participant implements LeaderComponent {
                 return obstacle.get();
             }
             // The entry must hold no other version of a key, because its position becomes the revision of the new one.
-            batch.makeRoomFor(intent.exclusive(), Optional.empty());
-            prepared = new Prepared(log.add(intent), claim, batch.revision(), batch.logTimeMillis(), context.nanos());
+            openEntry.makeRoomFor(intent.exclusive(), Optional.empty());
+            prepared = new Prepared(
+                    log.add(intent), claim, openEntry.revision(), openEntry.logTimeMillis(), context.nanos());
             hold(request.id(), prepared, ASK_NANOS);
         }
         call.reply = new TransactionReply.Records(
@@ -247,10 +248,10 @@ final class Participant implements LeaderComponent {
         long bytes = 0;
         for (int index = 0; index < keys.size() && bytes <= maxBytes; index++) {
             KeyUse use = keys.get(index);
-            Optional<Record> record = use.need() == KeyUse.Need.NOTHING && !batch.mayHavePages()
+            Optional<Record> record = use.need() == KeyUse.Need.NOTHING && !openEntry.mayHavePages()
                     ? Optional.empty()
                     : call.view.read(Space.KEYS, use.key());
-            records.add(use.need() == KeyUse.Need.VALUE ? record : record.map(RunView::withoutString));
+            records.add(use.need() == KeyUse.Need.VALUE ? record : record.map(RequestView::withoutString));
             bytes += records.getLast()
                     .map(found -> found.value().bytes().length())
                     .orElse(0);
@@ -279,13 +280,13 @@ final class Participant implements LeaderComponent {
     }
 
     private Next confirm(Call call, List<Optional<Record>> records) {
-        batch.revealRevisions();
+        openEntry.revealRevisions();
         records.forEach(record -> record.ifPresent(found -> call.view.hasExpired(found.expiresMillis())));
         call.reply = new TransactionReply.Records(
                 horizon(),
-                batch.logTimeMillis(),
+                openEntry.logTimeMillis(),
                 replica.clock().offset(),
-                context.rules.tracksRemovals() ? batch.lastRemoval() : Revision.NONE,
+                context.rules.tracksRemovals() ? openEntry.lastRemoval() : Revision.NONE,
                 records);
         return new Next.Confirm(call.view.requiredIndex());
     }
@@ -327,7 +328,10 @@ final class Participant implements LeaderComponent {
         return Next.RESPOND;
     }
 
-    /** While other intents are open, a commit waits briefly to share an entry with the next request. Its client has its reply. */
+    /**
+     * While other intents are open, a commit waits briefly to share an entry with the next request. Its client has its
+     * reply.
+     */
     void commit(Origin origin, TransactionRequest.Commit request) {
         if (term.number() < request.changes().term()) {
             if (context.rules.acknowledgesLaterIntents()) {
@@ -360,22 +364,22 @@ final class Participant implements LeaderComponent {
         Prepared prepared = intents.get(request.id());
         if (prepared != null && context.rules.commitsIntent(prepared.revision, revision)) {
             apply(request.changes());
-            remove(request.id(), batch.index());
+            remove(request.id(), openEntry.index());
         }
         call.reply = TransactionReply.DONE;
-        return new Next.Commit(context.rules.acknowledgesAfterCommit() ? batch.lastAssignedIndex() : 0);
+        return new Next.Commit(context.rules.acknowledgesAfterCommit() ? openEntry.lastAssignedIndex() : 0);
     }
 
     private void apply(Entry changes) {
-        if (!batch.hasRoomFor(changes.changes().size(), EntrySizes.of(changes))) {
-            batch.close();
+        if (!openEntry.hasRoomFor(changes.changes().size(), EntrySizes.of(changes))) {
+            openEntry.close();
         }
         for (Change change : changes.changes()) {
             switch (change) {
                 case Change.PutPage put ->
-                    batch.mergePage(put.key(), put.record().value().bytes());
-                case Change.DeletePage delete -> batch.mergePage(delete.key(), Bytes.EMPTY);
-                default -> batch.add(change);
+                    openEntry.mergePage(put.key(), put.record().value().bytes());
+                case Change.DeletePage delete -> openEntry.mergePage(delete.key(), Bytes.EMPTY);
+                default -> openEntry.add(change);
             }
         }
     }
@@ -389,7 +393,7 @@ final class Participant implements LeaderComponent {
     private void remove(TransactionId id, long changedIndex) {
         Prepared prepared = intents.remove(id);
         if (prepared != null) {
-            log.remove(prepared.slot);
+            log.remove(prepared.row);
             locks.release(prepared.claim, changedIndex);
         }
     }
@@ -410,7 +414,7 @@ final class Participant implements LeaderComponent {
             }
             prepared.askAtNanos = Long.MAX_VALUE;
             context.calls.send(
-                    id.home(), new TransactionRequest.MayRelease(id), context.nanos() + CALL_NANOS, reply -> {
+                    id.coordinator(), new TransactionRequest.MayRelease(id), context.nanos() + CALL_NANOS, reply -> {
                         if (!term.hasEnded() && context.rules.releasesIntent(reply instanceof TransactionReply.Done)) {
                             remove(id, 0);
                         }

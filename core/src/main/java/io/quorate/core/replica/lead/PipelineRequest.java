@@ -9,16 +9,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's pipeline, as one request passes through it: evaluate, wait and evaluate again if necessary, commit, respond.
+ * The leader's pipeline, as one request passes through it: evaluate, wait and evaluate again if necessary, commit,
+ * respond.
  *
- * <p>A subclass is an <em>evaluator</em>. It reads the partition through the {@link #view}, adds its effects to the open entry,
- * and returns what comes {@link Next}. It never waits itself: loads, locks, other partitions, the commit, the lease and the
- * end of the term are handled here, in the same way for {@link Writes}, {@link Runs} and the {@link Participant}.
+ * <p>A subclass is an <em>evaluator</em>. It reads the partition through the {@link #view}, adds its effects to the
+ * open entry, and returns what comes {@link Next}. It never waits itself: loads, locks, other partitions, the commit,
+ * the lease and the end of the term are handled here, in the same way for {@link WriteEvaluator}, {@link
+ * RedisEvaluator} and the {@link Participant}.
  */
 abstract class PipelineRequest implements CommitQueue.Listener {
     final Origin origin;
     final long deadlineNanos;
-    final RunView view;
+    final RequestView view;
 
     /** Set if the keys are in several partitions. */
     final @Nullable Transaction transaction;
@@ -32,7 +34,7 @@ abstract class PipelineRequest implements CommitQueue.Listener {
         this.origin = origin;
         this.deadlineNanos = deadlineNanos;
         this.transaction = transaction;
-        this.view = new RunView(leader);
+        this.view = new RequestView(leader);
     }
 
     /** Runs the request on the end of the log. Unless it returns {@link Next.Commit}, it must not change any key. */

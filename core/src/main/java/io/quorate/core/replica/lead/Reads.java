@@ -45,7 +45,7 @@ final class Reads implements LeaderComponent {
     private final WorkerContext context;
     private final LeaderTerm term;
     private final Lease lease;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final Locks locks;
     private final Deque<AtLogTime> awaitingLogTime = new ArrayDeque<>();
 
@@ -55,7 +55,7 @@ final class Reads implements LeaderComponent {
         this.context = leader.worker();
         this.term = leader.term();
         this.lease = leader.lease();
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
     }
 
     void read(Origin origin, Bytes key, long deadlineNanos) {
@@ -69,7 +69,7 @@ final class Reads implements LeaderComponent {
     }
 
     private void start(PendingRead read) {
-        if (isLocked(read.key()) || (isResolving() && batch.isUncommitted(Space.KEYS, read.key()))) {
+        if (isLocked(read.key()) || (isResolving() && openEntry.isUncommitted(Space.KEYS, read.key()))) {
             afterTransactions(
                     Claim.toRead(read.key()),
                     read.origin(),
@@ -137,7 +137,7 @@ final class Reads implements LeaderComponent {
         }
         if (!locks.isEmpty()
                 && found.isPresent()
-                && found.get().expiredAt(batch.logTimeMillis())
+                && found.get().expiredAt(openEntry.logTimeMillis())
                 && isLocked(read.key())) {
             // The transaction may have found the key unexpired.
             start(read);
@@ -145,12 +145,12 @@ final class Reads implements LeaderComponent {
         }
         Optional<Record> value = found.filter(record -> !record.expiredAt(logTimeMillis));
         Optional<Record> expiring = value.filter(
-                record -> record.expiresMillis() != Record.NEVER && record.expiredAt(batch.logTimeMillis()));
+                record -> record.expiresMillis() != Record.NEVER && record.expiredAt(openEntry.logTimeMillis()));
         if (expiring.isEmpty()) {
             confirmAndRespond(read, value, applied);
         } else if (context.rules.waitsForLogTime()) {
             atLogTime(new AtLogTime(
-                    batch.advanceTimeTo(expiring.get().expiresMillis()),
+                    openEntry.advanceTimeTo(expiring.get().expiresMillis()),
                     read.origin(),
                     read.deadlineNanos(),
                     () -> start(read),

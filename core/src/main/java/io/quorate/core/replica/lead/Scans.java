@@ -43,7 +43,7 @@ final class Scans {
     private final LeaderTerm term;
     private final Lease lease;
     private final Reads reads;
-    private final Batch batch;
+    private final OpenEntry openEntry;
 
     private int inFlight;
 
@@ -53,7 +53,7 @@ final class Scans {
         this.term = leader.term();
         this.lease = leader.lease();
         this.reads = reads;
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
     }
 
     void scan(Origin origin, ScanRequest request, boolean avoidsTransactions, long deadlineNanos) {
@@ -67,7 +67,7 @@ final class Scans {
         inFlight++;
         lease.renew();
         var scan = new PendingScan(
-                origin, request, avoidsTransactions, context.nanos(), batch.logTimeMillis(), deadlineNanos);
+                origin, request, avoidsTransactions, context.nanos(), openEntry.logTimeMillis(), deadlineNanos);
         reads.afterTransactions(
                 Claim.toList(request.prefix()),
                 origin,
@@ -95,7 +95,7 @@ final class Scans {
             notLeader(scan);
         } else if (page.expiresMillis() <= scan.arrivedMillis()) {
             reads.atLogTime(new Reads.AtLogTime(
-                    batch.advanceTimeTo(scan.arrivedMillis()),
+                    openEntry.advanceTimeTo(scan.arrivedMillis()),
                     scan.origin(),
                     scan.deadlineNanos(),
                     () -> readPage(scan),

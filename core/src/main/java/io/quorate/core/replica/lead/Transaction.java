@@ -28,12 +28,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request across partitions at the leader of its home: it gets the {@link RemoteKeys} on which {@link Writes} or {@link
- * Runs} then evaluate the request like any other.
+ * One request across partitions at the leader of its coordinator: it gets the {@link RemoteKeys} on which {@link
+ * WriteEvaluator} or {@link RedisEvaluator} then evaluate the request like any other.
  *
- * <p>A request that only reads takes no locks. Its records are a snapshot if they all predate the horizons that this worker
- * knew beforehand, or if a second read finds them unchanged. Any other request locks its keys: at first in parallel without
- * waiting, and after a conflict partition by partition in ascending order, which cannot deadlock.
+ * <p>A request that only reads takes no locks. Its records are a snapshot if they all predate the horizons that this
+ * worker knew beforehand, or if a second read finds them unchanged. Any other request locks its keys: at first in
+ * parallel without waiting, and after a conflict partition by partition in ascending order, which cannot deadlock.
  */
 final class Transaction {
     /** The attempts to read without locks. */
@@ -60,8 +60,8 @@ final class Transaction {
         boolean isReady;
         boolean hasRecentVersion;
 
-        Attempt(int home, @Nullable TransactionId id) {
-            this.remote = new RemoteKeys(home);
+        Attempt(int coordinator, @Nullable TransactionId id) {
+            this.remote = new RemoteKeys(coordinator);
             this.id = id;
         }
     }
@@ -238,7 +238,7 @@ final class Transaction {
     private void reserve(Attempt attempt, Runnable then) {
         Map<Bytes, Claim.Mode> keys = new LinkedHashMap<>();
         plan.uses(ownPartition).forEach(use -> keys.put(use.key(), Claim.Mode.RESERVED));
-        Claim claim = Claim.toHold(context.rules.reservesHomeKeys() ? keys : Map.of());
+        Claim claim = Claim.toHold(context.rules.reservesCoordinatorKeys() ? keys : Map.of());
         if (leader.term().hasEnded()) {
             start();
         } else if (leader.locks().blocks(claim)) {

@@ -1,42 +1,42 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.TransactionCodecV1;
 import java.util.BitSet;
 
-/** Writes a leader's intents and decisions to the slots of the {@link TransactionTable}. */
+/** Writes a leader's intents and decisions to the rows of the {@link TransactionTable}. */
 final class TransactionLog {
     /** The limit on a partition's intents, and on the transactions that it coordinates. */
     static final int MAX_OPEN = 2_048;
 
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final BitSet used = new BitSet();
 
-    TransactionLog(Batch batch) {
+    TransactionLog(OpenEntry openEntry) {
 
-        this.batch = batch;
+        this.openEntry = openEntry;
     }
 
-    /** Notes a slot that an earlier leader has filled. */
-    void inherit(int slot) {
-        used.set(slot);
+    /** Notes a row that an earlier leader has filled. */
+    void inherit(int row) {
+        used.set(row);
     }
 
-    /** Adds the record to the open entry; returns its slot. */
+    /** Adds the record to the open entry; returns its row. */
     int add(TransactionRecord record) {
-        int slot = used.nextClearBit(0);
-        used.set(slot);
-        batch.mergeSlot(
-                IdempotencyIds.ofTransaction(slot),
+        int row = used.nextClearBit(0);
+        used.set(row);
+        openEntry.mergeRow(
+                SystemKeys.ofTransaction(row),
                 TransactionCodecV1.encode(record),
                 record instanceof TransactionRecord.Decision);
-        return slot;
+        return row;
     }
 
-    void remove(int slot) {
-        used.clear(slot);
-        batch.mergeSlot(IdempotencyIds.ofTransaction(slot), Bytes.EMPTY, false);
+    void remove(int row) {
+        used.clear(row);
+        openEntry.mergeRow(SystemKeys.ofTransaction(row), Bytes.EMPTY, false);
     }
 }

@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.replica.table.Lookup;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,8 +37,8 @@ final class UncommittedTail {
             case Change.DeletePage delete -> put(Space.PAGES, delete.key(), index, Optional.empty());
             case Change.Expire expire -> put(expire.space(), expire.key(), index, Optional.empty());
             case Change.RecordOutcome recorded ->
-                put(Space.IDEMPOTENCY, recorded.id(), index, Optional.of(recorded.record()));
-            case Change.RenewSession renew -> put(Space.IDEMPOTENCY, renew.id(), index, Optional.of(renew.record()));
+                put(Space.SYSTEM, recorded.id(), index, Optional.of(recorded.record()));
+            case Change.PutSystem renew -> put(Space.SYSTEM, renew.id(), index, Optional.of(renew.record()));
             case Change.Clear(KeyRanges cleared) -> {
                 keys.keySet().removeIf(cleared::contains);
                 pages.keySet().removeIf(cleared::contains);
@@ -52,7 +52,7 @@ final class UncommittedTail {
         return switch (space) {
             case KEYS -> keys;
             case PAGES -> pages;
-            case IDEMPOTENCY -> ids;
+            case SYSTEM -> ids;
         };
     }
 
@@ -70,8 +70,8 @@ final class UncommittedTail {
                 case Change.PutPage put -> remove(Space.PAGES, put.key(), entry.index());
                 case Change.DeletePage delete -> remove(Space.PAGES, delete.key(), entry.index());
                 case Change.Expire expire -> remove(expire.space(), expire.key(), entry.index());
-                case Change.RecordOutcome recorded -> remove(Space.IDEMPOTENCY, recorded.id(), entry.index());
-                case Change.RenewSession renew -> remove(Space.IDEMPOTENCY, renew.id(), entry.index());
+                case Change.RecordOutcome recorded -> remove(Space.SYSTEM, recorded.id(), entry.index());
+                case Change.PutSystem renew -> remove(Space.SYSTEM, renew.id(), entry.index());
                 case Change.Clear _ -> clears.removeFirst();
                 case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
             }
@@ -88,7 +88,7 @@ final class UncommittedTail {
     private static int idempotencyRecords(Change change) {
         return switch (change) {
             case Change.RecordOutcome _ -> 1;
-            case Change.Expire expire -> IdempotencyIds.isCounted(expire.space(), expire.key()) ? -1 : 0;
+            case Change.Expire expire -> SystemKeys.isCounted(expire.space(), expire.key()) ? -1 : 0;
             default -> 0;
         };
     }

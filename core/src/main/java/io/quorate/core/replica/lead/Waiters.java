@@ -9,10 +9,10 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.replica.state.LeaderComponent;
 import io.quorate.core.replica.state.Origin;
@@ -44,7 +44,7 @@ final class Waiters implements LeaderComponent {
     private static final long CLAIM_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     /** A waiter is dropped after this time without a request. */
-    private static final long EXPIRY_NANOS = 3 * RunRequest.Wait.RENEWAL_MILLIS * Now.NANOS_PER_MILLI;
+    private static final long EXPIRY_NANOS = 3 * RedisBatch.Wait.RENEWAL_MILLIS * Now.NANOS_PER_MILLI;
 
     /** No further waiter of a key is woken while this many older ones have a claim. */
     private static final int MAX_CLAIMS = 64;
@@ -60,7 +60,7 @@ final class Waiters implements LeaderComponent {
     /** Runs a command without effect. */
     interface DryRun {
         /** Whether the command would have a reply other than null. */
-        boolean hasReply(Origin origin, RunRequest request, RunView view);
+        boolean hasReply(Origin origin, RedisBatch request, RequestView view);
     }
 
     static final class Waiter {
@@ -70,7 +70,7 @@ final class Waiters implements LeaderComponent {
         /** Where the wake-up goes. */
         private final Origin client;
 
-        private RunRequest request;
+        private RedisBatch request;
 
         /** Orders equal tickets, which different leaders may have issued. */
         private final long number;
@@ -80,7 +80,7 @@ final class Waiters implements LeaderComponent {
         private long claimEndsNanos;
         private long expiresNanos;
 
-        private Waiter(Origin client, RunRequest request, BlockingCommand command, long ticket, long number) {
+        private Waiter(Origin client, RedisBatch request, BlockingCommand command, long ticket, long number) {
             this.client = client;
             this.request = request;
             this.command = command;
@@ -116,7 +116,7 @@ final class Waiters implements LeaderComponent {
     private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final DryRun dryRun;
     private final Map<Origin, Waiter> waiters = new LinkedHashMap<>();
     private final Map<QueueKey, Queue> queues = new LinkedHashMap<>();
@@ -135,15 +135,15 @@ final class Waiters implements LeaderComponent {
         this.leader = leader;
         this.replica = leader.replica();
         this.context = leader.worker();
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.dryRun = dryRun;
     }
 
     /** Adds a waiter for the request, in place of the one for an earlier request of the same client. */
-    Waiter add(Origin origin, RunRequest request, BlockingCommand command) {
+    Waiter add(Origin origin, RedisBatch request, BlockingCommand command) {
         leave(origin, request);
         long ticket = request.waiting().orElseThrow().ticket();
-        ticket = ticket > 0 ? ticket : Math.max(lastTicket + 1, batch.logTimeMillis() * TICKETS_PER_MILLI);
+        ticket = ticket > 0 ? ticket : Math.max(lastTicket + 1, openEntry.logTimeMillis() * TICKETS_PER_MILLI);
         lastTicket = Math.max(lastTicket, ticket);
         Waiter waiter = new Waiter(client(origin, request), request, command, ticket, ++lastNumber);
         waiter.expiresNanos = context.nanos() + EXPIRY_NANOS;
@@ -159,7 +159,7 @@ final class Waiters implements LeaderComponent {
         return waiter;
     }
 
-    private static Origin client(Origin origin, RunRequest request) {
+    private static Origin client(Origin origin, RedisBatch request) {
         long requestId = request.waiting().orElseThrow().requestId();
         return switch (origin) {
             case Origin.Local local -> new Origin.Local(requestId, local.user());
@@ -167,7 +167,7 @@ final class Waiters implements LeaderComponent {
         };
     }
 
-    void renew(Origin origin, RunRequest request, BlockingCommand command) {
+    void renew(Origin origin, RedisBatch request, BlockingCommand command) {
         Waiter known = waiters.get(client(origin, request));
         if (known != null) {
             known.expiresNanos = context.nanos() + EXPIRY_NANOS;
@@ -176,7 +176,7 @@ final class Waiters implements LeaderComponent {
         }
     }
 
-    void leave(Origin origin, RunRequest request) {
+    void leave(Origin origin, RedisBatch request) {
         Optional.ofNullable(waiters.get(client(origin, request))).ifPresent(this::remove);
     }
 
@@ -209,7 +209,7 @@ final class Waiters implements LeaderComponent {
     /** The waiter's attempt has found nothing, and it waits for a reply to this command. */
     void sleep(Waiter waiter, Arguments resolved) {
         if (waiters.get(waiter.client) == waiter) {
-            waiter.request = waiter.request.with(List.of(Unit.of(resolved)));
+            waiter.request = waiter.request.with(List.of(AtomicCommand.of(resolved)));
             timedClaims.remove(waiter);
             for (Queue queue : waiter.queues) {
                 queue.sleeping.add(waiter);
@@ -271,7 +271,7 @@ final class Waiters implements LeaderComponent {
             }
             Queue queue = due.removeFirst();
             if (queue.isStale && !queue.isLoading) {
-                check(queue, new RunView(leader));
+                check(queue, new RequestView(leader));
             }
             Waiter first = queue.claims.isEmpty() ? null : queue.claims.getFirst();
             Attempt attempt = first == null ? null : first.held;
@@ -285,7 +285,7 @@ final class Waiters implements LeaderComponent {
         }
     }
 
-    private void check(Queue queue, RunView view) {
+    private void check(Queue queue, RequestView view) {
         List<Waiter> ready = queue.sleeping.isEmpty() ? List.of() : findReady(queue, view);
         queue.isLoading = view.hasMisses();
         queue.isStale = queue.isLoading;
@@ -314,7 +314,7 @@ final class Waiters implements LeaderComponent {
         }
     }
 
-    private List<Waiter> findReady(Queue queue, RunView view) {
+    private List<Waiter> findReady(Queue queue, RequestView view) {
         Optional<Value> value = view.unexpired(queue.key.storedKey())
                 .map(Record::value)
                 .filter(stored -> stored.contentType().equals(queue.key.type().contentType()));
@@ -333,7 +333,7 @@ final class Waiters implements LeaderComponent {
     }
 
     /** A group's oldest waiter may take all new entries, so the next one is checked after its attempt. */
-    private List<Waiter> findReaders(Queue queue, RunView view, boolean isStream) {
+    private List<Waiter> findReaders(Queue queue, RequestView view, boolean isStream) {
         Set<Bytes> groups = new LinkedHashSet<>();
         List<Waiter> ready = new ArrayList<>();
         for (Waiter waiter : queue.sleeping) {
@@ -345,7 +345,7 @@ final class Waiters implements LeaderComponent {
                                     .noneMatch(older -> older.command.group().equals(group));
             // Without time for a dry run, the attempt finds out. One that finds nothing makes a group's queue stale
             // again.
-            boolean isAssumed = context.longRuns.isExhausted() && (group.isEmpty() || !ready.isEmpty());
+            boolean isAssumed = context.longBatches.isExhausted() && (group.isEmpty() || !ready.isEmpty());
             if (isNext && (isAssumed || dryRun.hasReply(waiter.client, waiter.request, view))) {
                 ready.add(waiter);
             }
@@ -354,7 +354,7 @@ final class Waiters implements LeaderComponent {
     }
 
     private void wake(Waiter waiter) {
-        replica.responder().respond(waiter.client, new ClientReply.Executed(new RunOutcome.Woken()));
+        replica.responder().respond(waiter.client, new ClientReply.Executed(new RedisOutcome.Woken()));
     }
 
     /** Drops waiters. Those whose clients are still connected retry with their tickets. */

@@ -20,7 +20,10 @@ public record Claim(Map<Bytes, Mode> keys, Optional<Prefix> prefix, boolean isTr
     public enum Mode {
         SHARED,
         EXCLUSIVE,
-        /** A key in a transaction's home partition. It only keeps intents away, because it is evaluated at the commit. */
+        /**
+         * A key in a transaction's coordinating partition. It only keeps intents away, because it is evaluated at the
+         * commit.
+         */
         RESERVED;
 
         boolean conflictsWith(Mode other) {
@@ -50,7 +53,7 @@ public record Claim(Map<Bytes, Mode> keys, Optional<Prefix> prefix, boolean isTr
         return new Claim(Map.of(), Optional.of(new Prefix(Bytes.EMPTY, Mode.EXCLUSIVE)), false);
     }
 
-    /** Returns what a Redis unit has used. */
+    /** Returns what a Redis atomic command has used. */
     public static Claim of(Keyspace keyspace, boolean hasListed) {
         if (!keyspace.cleared().isEmpty()) {
             return toClear();

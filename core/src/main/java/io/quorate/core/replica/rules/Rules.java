@@ -183,8 +183,11 @@ public interface Rules {
         return Math.max(stored, fromClient);
     }
 
-    /** Whether a Redis request takes the replies of the units that earlier attempts have run, instead of running them. */
-    default boolean replaysSlotRecords() {
+    /**
+     * Whether a Redis request takes the replies of the atomic commands that earlier attempts have run, instead of
+     * running them.
+     */
+    default boolean replaysRetryRecords() {
         return true;
     }
 
@@ -256,7 +259,7 @@ public interface Rules {
         return true;
     }
 
-    /** Whether a transaction's locks are held until the home's log so far is committed. */
+    /** Whether a transaction's locks are held until the coordinator's log so far is committed. */
     default boolean holdsLocksUntilCommit() {
         return true;
     }
@@ -271,7 +274,10 @@ public interface Rules {
         return false;
     }
 
-    /** Whether a participant acknowledges a decision only once its changes are committed, because the home then forgets it. */
+    /**
+     * Whether a participant acknowledges a decision only once its changes are committed, because the coordinator then
+     * forgets it.
+     */
     default boolean acknowledgesAfterCommit() {
         return true;
     }
@@ -286,7 +292,7 @@ public interface Rules {
         return transactionTerm <= term && !isActive;
     }
 
-    /** Whether a participant releases an old intent. It must not give up on a home that does not answer. */
+    /** Whether a participant releases an old intent. It must not give up on a coordinator that does not answer. */
     default boolean releasesIntent(boolean hasAborted) {
         return hasAborted;
     }
@@ -301,7 +307,10 @@ public interface Rules {
         return !hadTransaction;
     }
 
-    /** Whether a worker takes the backup round from a transaction's message. A restore point could otherwise hold half of it. */
+    /**
+     * Whether a worker takes the backup round from a transaction's message. A restore point could otherwise hold half
+     * of it.
+     */
     default boolean observesRounds() {
         return true;
     }
@@ -316,22 +325,22 @@ public interface Rules {
         return true;
     }
 
-    /** Whether a transaction keeps the intents of others away from its keys in its home partition. */
-    default boolean reservesHomeKeys() {
+    /** Whether a transaction keeps the intents of others away from its keys in its coordinating partition. */
+    default boolean reservesCoordinatorKeys() {
         return true;
     }
 
-    /** Whether the home sends a decision only once it is committed. A failover could otherwise lose it. */
+    /** Whether the coordinator sends a decision only once it is committed. A failover could otherwise lose it. */
     default boolean sendsOnlyCommittedDecisions() {
         return true;
     }
 
-    /** Whether the home keeps a decision until every participant has acknowledged it. */
+    /** Whether the coordinator keeps a decision until every participant has acknowledged it. */
     default boolean repeatsDecisions() {
         return true;
     }
 
-    /** Whether a participant asks the home about an old intent, whose release may have been lost. */
+    /** Whether a participant asks the coordinator about an old intent, whose release may have been lost. */
     default boolean asksAboutIntents() {
         return true;
     }
@@ -347,7 +356,7 @@ public interface Rules {
     }
 
     /** Returns the order in which a transaction waits for its partitions. It is the same for all, or they could deadlock. */
-    default List<Integer> lockOrder(List<Integer> ascending, int home) {
+    default List<Integer> lockOrder(List<Integer> ascending, int coordinator) {
         return ascending;
     }
 }

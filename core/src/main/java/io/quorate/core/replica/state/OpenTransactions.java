@@ -5,7 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.TransactionCodecV1;
@@ -20,48 +20,48 @@ import java.util.stream.Stream;
  * have applied it yet; an intent without one is not.
  */
 public final class OpenTransactions {
-    /** The latest record of each slot, by partition. */
-    private final Map<Integer, Map<Bytes, Record>> slots = new TreeMap<>();
+    /** The latest record of each row, by partition. */
+    private final Map<Integer, Map<Bytes, Record>> rows = new TreeMap<>();
 
     /** Entries may be added in any order, and repeatedly. */
     public void add(int partition, Entry entry) {
         for (Change change : entry.changes()) {
-            if (change instanceof Change.RenewSession(Bytes id, Record record)) {
+            if (change instanceof Change.PutSystem(Bytes id, Record record)) {
                 add(partition, id, record);
             }
         }
     }
 
-    /** Adds a record of {@link Space#IDEMPOTENCY}. */
+    /** Adds a record of {@link Space#SYSTEM}. */
     public void add(int partition, Bytes id, Record record) {
-        if (IdempotencyIds.isTransactionId(id)) {
-            slots.computeIfAbsent(partition, _ -> new TreeMap<>())
+        if (SystemKeys.isTransactionId(id)) {
+            rows.computeIfAbsent(partition, _ -> new TreeMap<>())
                     .merge(id, record, (old, added) -> old.revision().compareTo(added.revision()) > 0 ? old : added);
         }
     }
 
     private Stream<Record> used(int partition) {
-        return slots.getOrDefault(partition, Map.of()).values().stream()
+        return rows.getOrDefault(partition, Map.of()).values().stream()
                 .filter(record -> !record.value().bytes().isEmpty());
     }
 
-    private static TransactionRecord content(Record slot) {
-        return TransactionCodecV1.decode(slot.value().bytes());
+    private static TransactionRecord content(Record row) {
+        return TransactionCodecV1.decode(row.value().bytes());
     }
 
     /** Returns the partitions that must have been added before {@link #unapplied} is called for this one. */
-    public Stream<Integer> homes(int partition) {
-        return used(partition).map(slot -> content(slot).id().home());
+    public Stream<Integer> coordinators(int partition) {
+        return used(partition).map(row -> content(row).id().coordinator());
     }
 
     /** Returns the committed changes that the partition's log lacks. */
     public List<Change> unapplied(int partition) {
         Map<TransactionId, Revision> intents = new LinkedHashMap<>();
-        used(partition).forEach(slot -> intents.put(content(slot).id(), slot.revision()));
-        return homes(partition)
+        used(partition).forEach(row -> intents.put(content(row).id(), row.revision()));
+        return coordinators(partition)
                 .distinct()
                 .flatMap(this::used)
-                .flatMap(slot -> content(slot) instanceof TransactionRecord.Decision(TransactionId id, var changes)
+                .flatMap(row -> content(row) instanceof TransactionRecord.Decision(TransactionId id, var changes)
                         ? Stream.ofNullable(changes.get(partition))
                                 .filter(entry ->
                                         Positions.revision(entry.position()).equals(intents.get(id)))

@@ -45,7 +45,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
     private long durableSequence;
     private long commitIndex;
     private boolean installing;
-    private boolean damaged;
+    private boolean corrupted;
 
     public Replica(RecoveredReplica recovered, WorkerContext context, Responder responder, Role role) {
         this.partition = recovered.partition();
@@ -138,12 +138,12 @@ public final class Replica implements WorkerContext.DurabilityListener {
     }
 
     /** Whether part of the stored state is corrupt. */
-    public boolean isDamaged() {
-        return damaged;
+    public boolean isCorrupted() {
+        return corrupted;
     }
 
-    public void damaged() {
-        damaged = true;
+    public void corrupted() {
+        corrupted = true;
     }
 
     public boolean termIsDurable() {
@@ -257,7 +257,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
      */
     public void installed(ReplicaMeta meta, boolean keepSuffix) {
         installing = false;
-        damaged = false;
+        corrupted = false;
         generation = meta.generation();
         flushedTerm = meta.term();
         flushedPosition = meta.applied();

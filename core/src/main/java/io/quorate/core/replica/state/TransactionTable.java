@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.TransactionCodecV1;
@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The intents and decisions in a replica's applied state.
  *
- * <p>They are ordinary records in numbered slots, so stores, snapshots and backups need not know them. A free slot keeps an
- * empty record and the lowest is used first, so the table is loaded by reading slots until one is absent.
+ * <p>They are ordinary records in numbered rows, so stores, snapshots and backups need not know them. A free row keeps an
+ * empty record and the lowest is used first, so the table is loaded by reading rows until one is absent.
  */
 public final class TransactionTable {
-    /** A slot in use. Followers rarely need its content, so it is decoded on demand. */
-    public static final class Slot {
+    /** A row in use. Followers rarely need its content, so it is decoded on demand. */
+    public static final class Row {
         public final int number;
         public final Record record;
         private @Nullable TransactionRecord content;
 
-        private Slot(int number, Record record) {
+        private Row(int number, Record record) {
             this.number = number;
             this.record = record;
         }
@@ -45,11 +45,11 @@ public final class TransactionTable {
     private final Replica replica;
     private final WorkerContext context;
 
-    /** The slots that have been applied or loaded. The store is current for all others. */
+    /** The rows that have been applied or loaded. The store is current for all others. */
     private final BitSet known = new BitSet();
 
     /** By number; null if free or unknown. */
-    private final List<@Nullable Slot> slots = new ArrayList<>();
+    private final List<@Nullable Row> rows = new ArrayList<>();
 
     private boolean isLoaded;
     private boolean isLoading;
@@ -61,20 +61,20 @@ public final class TransactionTable {
 
     void applied(Entry entry) {
         for (Change change : entry.changes()) {
-            if (change instanceof Change.RenewSession(Bytes id, Record record) && IdempotencyIds.isTransactionId(id)) {
-                put(IdempotencyIds.transactionSlot(id), record);
+            if (change instanceof Change.PutSystem(Bytes id, Record record) && SystemKeys.isTransactionId(id)) {
+                put(SystemKeys.transactionRow(id), record);
             }
         }
     }
 
     private void put(int number, Record record) {
         known.set(number);
-        while (slots.size() <= number) {
-            slots.add(null);
+        while (rows.size() <= number) {
+            rows.add(null);
         }
-        slots.set(number, record.value().bytes().isEmpty() ? null : new Slot(number, record));
-        while (!slots.isEmpty() && slots.getLast() == null) {
-            slots.removeLast();
+        rows.set(number, record.value().bytes().isEmpty() ? null : new Row(number, record));
+        while (!rows.isEmpty() && rows.getLast() == null) {
+            rows.removeLast();
         }
     }
 
@@ -82,13 +82,13 @@ public final class TransactionTable {
     public boolean load() {
         while (!isLoaded && !isLoading) {
             int number = known.nextClearBit(0);
-            Bytes id = IdempotencyIds.ofTransaction(number);
-            switch (replica.table().lookup(Space.IDEMPOTENCY, id)) {
+            Bytes id = SystemKeys.ofTransaction(number);
+            switch (replica.table().lookup(Space.SYSTEM, id)) {
                 case Lookup.Found(Record record) -> loaded(number, Optional.of(record));
                 case Lookup.Absent _ -> loaded(number, Optional.empty());
                 case Lookup.NotInMemory _ ->
                     context.redis()
-                            .readNow(replica.partition, Space.IDEMPOTENCY, id)
+                            .readNow(replica.partition, Space.SYSTEM, id)
                             .ifPresentOrElse(stored -> loaded(number, stored.record()), () -> loadLater(number, id));
             }
         }
@@ -99,7 +99,7 @@ public final class TransactionTable {
         isLoading = true;
         replica.storeReads()
                 .load(
-                        Space.IDEMPOTENCY,
+                        Space.SYSTEM,
                         id,
                         record -> {
                             isLoading = false;
@@ -117,13 +117,13 @@ public final class TransactionTable {
         }
     }
 
-    /** The slots in use that are known so far. */
-    public Stream<Slot> used() {
-        return slots.stream().flatMap(Stream::ofNullable);
+    /** The rows in use that are known so far. */
+    public Stream<Row> used() {
+        return rows.stream().flatMap(Stream::ofNullable);
     }
 
     public boolean isEmpty() {
-        return slots.isEmpty();
+        return rows.isEmpty();
     }
 
     /** Whether the partition has ever taken part in a transaction. */
@@ -135,7 +135,7 @@ public final class TransactionTable {
     public boolean mayHide(Bytes key) {
         return !load()
                 || (!isEmpty()
-                        && used().anyMatch(slot -> slot.content() instanceof TransactionRecord.Intent intent
+                        && used().anyMatch(row -> row.content() instanceof TransactionRecord.Intent intent
                                 && intent.exclusive().contains(key)));
     }
 }

@@ -67,10 +67,10 @@ public final class WorkerContext {
     public final Rules rules;
     final MessageRing.Pool messages;
     /** Schedules scripts, transactions and commands on collections. */
-    public final RunScheduler longRuns = new RunScheduler(this);
+    public final RedisScheduler longBatches = new RedisScheduler(this);
 
     /** Schedules the other Redis commands, so that they do not queue behind scripts. */
-    public final RunScheduler shortRuns = new RunScheduler(this);
+    public final RedisScheduler shortBatches = new RedisScheduler(this);
 
     public final LeaderCalls calls = new LeaderCalls();
     public final TransactionCounts transactions = new TransactionCounts();

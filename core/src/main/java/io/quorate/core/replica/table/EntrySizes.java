@@ -36,7 +36,7 @@ public final class EntrySizes {
             case Change.DeletePage delete -> OBJECT_BYTES + delete.key().length();
             case Change.Expire expire -> OBJECT_BYTES + expire.key().length();
             case Change.RecordOutcome recorded -> of(recorded.id(), recorded.record());
-            case Change.RenewSession renew -> of(renew.id(), renew.record());
+            case Change.PutSystem renew -> of(renew.id(), renew.record());
             case Change.Publish publish -> OBJECT_BYTES + publish.publication().bytes();
             case Change.Clear(KeyRanges keys) -> OBJECT_BYTES + keys.bytes();
             case Change.Barrier _, Change.Checksum _, Change.Time _ -> OBJECT_BYTES;

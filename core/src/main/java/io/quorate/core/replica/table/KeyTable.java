@@ -6,9 +6,9 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.wire.ByteWriter;
@@ -35,8 +35,8 @@ public final class KeyTable {
     private final Deque<FrozenTable> frozen = new ArrayDeque<>();
     private final Deque<FrozenTable> cached = new ArrayDeque<>();
 
-    /** The changed slots of transactions. They change often, so they are encoded only when the table is frozen. */
-    private final Map<Bytes, Record> transactionSlots = new LinkedHashMap<>();
+    /** The changed rows of transactions. They change often, so they are encoded only when the table is frozen. */
+    private final Map<Bytes, Record> transactionRows = new LinkedHashMap<>();
 
     private LogPosition applied;
     private long logTimeMillis;
@@ -111,8 +111,8 @@ public final class KeyTable {
 
     /** Looks the key up in memory, whether or not it has expired. */
     public Lookup lookup(Space space, Bytes key) {
-        Record slot = space == Space.IDEMPOTENCY ? transactionSlots.get(key) : null;
-        Lookup known = slot == null ? active.get(space, key) : new Lookup.Found(slot);
+        Record row = space == Space.SYSTEM ? transactionRows.get(key) : null;
+        Lookup known = row == null ? active.get(space, key) : new Lookup.Found(row);
         if (known == null) {
             known = inNewest(frozen, space, key);
         }
@@ -139,8 +139,8 @@ public final class KeyTable {
     public void apply(Entry entry) {
         Invariants.check(entry.index() == applied.index() + 1, "entries applied out of order");
         for (Change change : entry.changes()) {
-            if (change instanceof Change.RenewSession(Bytes id, Record record) && IdempotencyIds.isTransactionId(id)) {
-                transactionSlots.put(id, record);
+            if (change instanceof Change.PutSystem(Bytes id, Record record) && SystemKeys.isTransactionId(id)) {
+                transactionRows.put(id, record);
             } else {
                 apply(change);
             }
@@ -162,11 +162,11 @@ public final class KeyTable {
             case Change.DeletePage delete -> active.remove(Space.PAGES, delete.key(), bytes);
             case Change.RecordOutcome recorded -> {
                 idempotencyRecords++;
-                active.put(Space.IDEMPOTENCY, recorded.id(), recorded.record(), writer, bytes);
+                active.put(Space.SYSTEM, recorded.id(), recorded.record(), writer, bytes);
             }
-            case Change.RenewSession renew -> active.put(Space.IDEMPOTENCY, renew.id(), renew.record(), writer, bytes);
+            case Change.PutSystem renew -> active.put(Space.SYSTEM, renew.id(), renew.record(), writer, bytes);
             case Change.Expire expire -> {
-                idempotencyRecords -= IdempotencyIds.isCounted(expire.space(), expire.key()) ? 1 : 0;
+                idempotencyRecords -= SystemKeys.isCounted(expire.space(), expire.key()) ? 1 : 0;
                 active.remove(expire.space(), expire.key(), bytes);
             }
             case Change.Clear(KeyRanges keys) -> active.clear(keys, bytes);
@@ -178,8 +178,8 @@ public final class KeyTable {
      * Freezes the active table and starts a new one. Flushing the frozen table brings the store to {@link #applied}.
      */
     public FrozenTable freeze() {
-        transactionSlots.forEach((id, record) -> apply(new Change.RenewSession(id, record)));
-        transactionSlots.clear();
+        transactionRows.forEach((id, record) -> apply(new Change.PutSystem(id, record)));
+        transactionRows.clear();
         FrozenTable table = new FrozenTable(active);
         frozen.addFirst(table);
         active = new MemTable(seed);
@@ -211,7 +211,7 @@ public final class KeyTable {
     /** Resets the table after a snapshot was installed in the store. */
     public void reset(ReplicaMeta state) {
         active = new MemTable(seed);
-        transactionSlots.clear();
+        transactionRows.clear();
         frozen.clear();
         cached.clear();
         initialFlush = null;

@@ -2,10 +2,10 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
@@ -29,7 +29,7 @@ final class MemTable {
 
     /**
      * An overwrite in place takes no memory, but counts with this fraction of its size, so that a flush also bounds the
-     * log that a restart replays. Slot records, which every Redis write overwrites, do not count.
+     * log that a restart replays. Retry records, which every Redis write overwrites, do not count.
      */
     private static final int OVERWRITE_DIVISOR = 4;
 
@@ -59,7 +59,7 @@ final class MemTable {
         return switch (space) {
             case KEYS -> keys;
             case PAGES -> pages;
-            case IDEMPOTENCY -> idempotencyRecords;
+            case SYSTEM -> idempotencyRecords;
         };
     }
 
@@ -94,7 +94,7 @@ final class MemTable {
         int added = of(space).put(key, writer.asBuffer());
         if (added > 0) {
             bytes += Math.max(added, sizeBytes);
-        } else if (space.isClientData() || !IdempotencyIds.isSlotId(key)) {
+        } else if (space.isClientData() || !SystemKeys.isRetryId(key)) {
             bytes += sizeBytes / OVERWRITE_DIVISOR;
         }
     }

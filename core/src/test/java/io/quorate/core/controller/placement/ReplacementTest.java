@@ -25,7 +25,7 @@ class ReplacementTest {
         return Optional.of(report(false, lastIsClose));
     }
 
-    private static PartitionReport report(boolean damaged, boolean lastIsClose) {
+    private static PartitionReport report(boolean corrupted, boolean lastIsClose) {
         return new PartitionReport(
                 0,
                 1,
@@ -36,7 +36,7 @@ class ReplacementTest {
                 9_000,
                 9_000,
                 0,
-                damaged,
+                corrupted,
                 List.of(
                         new PeerProgress(MEMBERS.get(1), 9_000, false, -1, true),
                         new PeerProgress(MEMBERS.get(2), 10, false, -1, lastIsClose)));
@@ -53,7 +53,7 @@ class ReplacementTest {
     }
 
     @Test
-    void anIntactReplicaIsNotReplacedByADamagedOne() {
+    void anIntactReplicaIsNotReplacedByACorruptedOne() {
         PartitionTracker tracker = new PartitionTracker();
         tracker.reports.put("w1", report(true, true));
 

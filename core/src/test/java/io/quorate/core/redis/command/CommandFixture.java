@@ -6,12 +6,12 @@ import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.Unit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class CommandFixture {
         Arguments command =
                 new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
         return text(new Interpreter(keyspace, new Interpreter.Scope("", permissions, Map.of(), _ -> true))
-                .run(Unit.of(command)));
+                .run(AtomicCommand.of(command)));
     }
 
     public int changedPages() {

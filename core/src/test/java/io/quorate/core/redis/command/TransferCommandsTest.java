@@ -12,8 +12,8 @@ import io.quorate.api.Revision;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.transfer.Elements;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.redis.transfer.TransferCommands;
@@ -141,7 +141,7 @@ class TransferCommandsTest {
             TransferCommands.Page page = TransferCommands.page(run(TransferCommands.read(Bytes.utf8(from), cursor, 7)));
             cursor = page.next();
             Bytes target = Bytes.utf8(cursor == 0 ? to : "staging" + cursor);
-            Unit write = TransferCommands.write(
+            AtomicCommand write = TransferCommands.write(
                     Bytes.utf8(to), source, target, Optional.empty(), new Lifetime.For(5_000), page.elements());
             assertThat(run(write)).isEqualTo(Reply.OK);
             source = target;
@@ -160,8 +160,8 @@ class TransferCommandsTest {
                 Bytes.utf8("k"), Bytes.utf8(source), Bytes.utf8(target), expected, Lifetime.FOREVER, parsed));
     }
 
-    private Reply run(Unit unit) {
+    private Reply run(AtomicCommand atomicCommand) {
         return new Interpreter(redis.keyspace, new Interpreter.Scope("", redis.permissions, Map.of(), _ -> true))
-                .run(unit);
+                .run(atomicCommand);
     }
 }

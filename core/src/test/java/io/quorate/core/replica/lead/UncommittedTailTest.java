@@ -73,30 +73,30 @@ final class UncommittedTailTest {
         add(1, remember("a"), put("b", "1"));
 
         assertThat(lookup(Space.KEYS, "a")).isEqualTo(UNKNOWN);
-        assertThat(lookup(Space.IDEMPOTENCY, "a")).isEqualTo(new Lookup.Found(record("a")));
-        assertThat(lookup(Space.IDEMPOTENCY, "b")).isEqualTo(UNKNOWN);
+        assertThat(lookup(Space.SYSTEM, "a")).isEqualTo(new Lookup.Found(record("a")));
+        assertThat(lookup(Space.SYSTEM, "b")).isEqualTo(UNKNOWN);
     }
 
     @Test
     void appliedVersionsAreRemovedUnlessSuperseded() {
         Entry first = add(1, put("a", "1"), put("b", "1"), remember("x"));
-        Entry second = add(2, put("a", "2"), expire(Space.IDEMPOTENCY, "x"));
+        Entry second = add(2, put("a", "2"), expire(Space.SYSTEM, "x"));
 
         tail.applied(first);
 
         assertThat(lookup(Space.KEYS, "a")).isEqualTo(new Lookup.Found(record("2")));
         assertThat(lookup(Space.KEYS, "b")).isEqualTo(UNKNOWN);
-        assertThat(lookup(Space.IDEMPOTENCY, "x")).isEqualTo(ABSENT);
+        assertThat(lookup(Space.SYSTEM, "x")).isEqualTo(ABSENT);
         tail.applied(second);
         assertThat(lookup(Space.KEYS, "a")).isEqualTo(UNKNOWN);
-        assertThat(lookup(Space.IDEMPOTENCY, "x")).isEqualTo(UNKNOWN);
+        assertThat(lookup(Space.SYSTEM, "x")).isEqualTo(UNKNOWN);
     }
 
     @Test
     void theTailCountsTheIdempotencyRecordsItAdds() {
         Entry first = add(1, remember("x"), put("a", "1"), remember("y"));
-        Entry second = add(2, expire(Space.IDEMPOTENCY, "x"), expire(Space.KEYS, "a"), new Change.Time());
-        Entry third = add(3, expire(Space.IDEMPOTENCY, "old"), new Change.Barrier(), new Change.Checksum(1));
+        Entry second = add(2, expire(Space.SYSTEM, "x"), expire(Space.KEYS, "a"), new Change.Time());
+        Entry third = add(3, expire(Space.SYSTEM, "old"), new Change.Barrier(), new Change.Checksum(1));
         assertThat(tail.idempotencyRecords()).isZero();
 
         tail.applied(first);
@@ -110,8 +110,8 @@ final class UncommittedTailTest {
     @Test
     void applyingEntriesKeepsTheCombinedCountOfTailAndTable() {
         KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
-        List<Entry> entries = List.of(
-                add(1, remember("x")), add(2, remember("y"), expire(Space.IDEMPOTENCY, "x")), add(3, remember("z")));
+        List<Entry> entries =
+                List.of(add(1, remember("x")), add(2, remember("y"), expire(Space.SYSTEM, "x")), add(3, remember("z")));
 
         for (Entry entry : entries) {
             assertThat(table.idempotencyRecords() + tail.idempotencyRecords()).isEqualTo(2);

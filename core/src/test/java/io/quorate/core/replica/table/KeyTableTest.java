@@ -14,9 +14,9 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.ByteWriter;
@@ -95,7 +95,7 @@ final class KeyTableTest {
         assertThat(lookup("b")).isEqualTo(found("2"));
         assertThat(lookup("c")).isEqualTo(ABSENT);
         assertThat(lookup("only the store has it")).isEqualTo(ABSENT);
-        assertThat(table.lookup(Space.IDEMPOTENCY, key("a"))).isEqualTo(found("a"));
+        assertThat(table.lookup(Space.SYSTEM, key("a"))).isEqualTo(found("a"));
 
         FrozenTable clearing = table.freeze();
         assertThat(first.cleared()).isEqualTo(KeyRanges.NONE);
@@ -106,7 +106,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(ABSENT);
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(ABSENT);
-        assertThat(table.lookup(Space.IDEMPOTENCY, key("a"))).isEqualTo(UNKNOWN);
+        assertThat(table.lookup(Space.SYSTEM, key("a"))).isEqualTo(UNKNOWN);
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
     }
@@ -186,10 +186,10 @@ final class KeyTableTest {
     void idempotencyKeysAreCountedAndNotFoundAmongTheKeys() {
         apply(remember("x"), put("a", "1"), remember("y"));
         assertThat(table.idempotencyRecords()).isEqualTo(2);
-        apply(expire(Space.IDEMPOTENCY, "x"), expire(Space.KEYS, "a"));
+        apply(expire(Space.SYSTEM, "x"), expire(Space.KEYS, "a"));
         assertThat(table.idempotencyRecords()).isEqualTo(1);
-        assertThat(table.lookup(Space.IDEMPOTENCY, key("x"))).isEqualTo(ABSENT);
-        assertThat(table.lookup(Space.IDEMPOTENCY, key("y"))).isEqualTo(found("y"));
+        assertThat(table.lookup(Space.SYSTEM, key("x"))).isEqualTo(ABSENT);
+        assertThat(table.lookup(Space.SYSTEM, key("y"))).isEqualTo(found("y"));
         assertThat(lookup("y")).isEqualTo(UNKNOWN);
         assertThat(lookup("a")).isEqualTo(ABSENT);
     }
@@ -201,12 +201,12 @@ final class KeyTableTest {
         table.flushed(frozen);
         assertThat(table.evictOldest()).isPositive();
         assertThat(table.idempotencyRecords()).isEqualTo(1);
-        assertThat(table.lookup(Space.IDEMPOTENCY, key("x"))).isEqualTo(UNKNOWN);
+        assertThat(table.lookup(Space.SYSTEM, key("x"))).isEqualTo(UNKNOWN);
     }
 
     @Test
     void aFrozenTableIsFlushedSpaceBySpace() {
-        apply(remember("a"), put("z", "1"), expire(Space.IDEMPOTENCY, "b"), put("c", "1"));
+        apply(remember("a"), put("z", "1"), expire(Space.SYSTEM, "b"), put("c", "1"));
         assertThat(table.freeze().sorted())
                 .extracting(change -> change.space() + " " + change.key())
                 .containsExactly("KEYS c", "KEYS z", "IDEMPOTENCY a", "IDEMPOTENCY b");
@@ -222,14 +222,13 @@ final class KeyTableTest {
 
     @Test
     void theLatestRecordOfATransactionSlotIsFlushed() {
-        Bytes id = IdempotencyIds.ofTransaction(384);
-        apply(new Change.RenewSession(id, record("first")));
-        apply(new Change.RenewSession(id, record("second")));
+        Bytes id = SystemKeys.ofTransaction(384);
+        apply(new Change.PutSystem(id, record("first")));
+        apply(new Change.PutSystem(id, record("second")));
 
-        assertThat(table.lookup(Space.IDEMPOTENCY, id)).isEqualTo(found("second"));
-        assertThat(table.lookup(Space.IDEMPOTENCY, IdempotencyIds.ofTransaction(0)))
-                .isEqualTo(UNKNOWN);
-        assertThat(table.freeze().memTable().get(Space.IDEMPOTENCY, id)).isEqualTo(found("second"));
+        assertThat(table.lookup(Space.SYSTEM, id)).isEqualTo(found("second"));
+        assertThat(table.lookup(Space.SYSTEM, SystemKeys.ofTransaction(0))).isEqualTo(UNKNOWN);
+        assertThat(table.freeze().memTable().get(Space.SYSTEM, id)).isEqualTo(found("second"));
         assertThat(table.freeze().memTable().isEmpty()).isTrue();
     }
 }

@@ -4,11 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
@@ -36,31 +36,40 @@ final class CollectionExecutor {
     }
 
     /** @param respond receives the replies, unless the first one is an error */
-    void run(Exchange exchange, Bytes key, boolean writes, List<Unit> units, Consumer<List<Reply>> respond) {
+    void run(
+            Exchange exchange,
+            Bytes key,
+            boolean writes,
+            List<AtomicCommand> atomicCommands,
+            Consumer<List<Reply>> respond) {
         if (!(writes
                 ? exchange.permissions().canWrite(key)
                 : exchange.permissions().canRead(key))) {
             throw ProblemException.of(settings.access().deny(exchange.caller(), (writes ? "write " : "read ") + key));
         }
         int partition = partitioning().of(key);
-        var request = new RunRequest(
+        var request = new RedisBatch(
                 partition,
                 service.map().partitions(),
                 0,
                 settings.maxValueBytes(),
                 writes,
-                units,
+                atomicCommands,
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
         service.as(exchange.caller()).run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
             switch (outcome) {
-                case RunOutcome.Done done
+                case RedisOutcome.Done done
                 when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
                     throw problem(key, writes, text);
-                case RunOutcome.Done done -> respond.accept(done.replies());
-                case RunOutcome.NotServed(Problem problem, String detail) -> throw ProblemException.of(problem, detail);
-                case RunOutcome.Unknown _, RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+                case RedisOutcome.Done done -> respond.accept(done.replies());
+                case RedisOutcome.NotServed(Problem problem, String detail) ->
+                    throw ProblemException.of(problem, detail);
+                case RedisOutcome.Unknown _,
+                        RedisOutcome.ScriptMissing _,
+                        RedisOutcome.Blocked _,
+                        RedisOutcome.Woken _ ->
                     exchange.reject(
                             ProblemException.of(Problem.DEADLINE, "The leader did not respond in time."),
                             writes ? Problems.UNKNOWN : Problems.NOT_APPLIED,

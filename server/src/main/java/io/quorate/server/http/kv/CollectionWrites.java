@@ -8,8 +8,8 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.json.ElementJson;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.redis.transfer.TransferCommands;
 import io.quorate.server.http.exchange.Exchange;
@@ -66,9 +66,11 @@ final class CollectionWrites {
         Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
         exchange.readBody(
                 settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
-                    Unit write = TransferCommands.write(key, source, target, expected, ttl, elements(body, part));
-                    List<Unit> units = hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
-                    executor.run(exchange, key, true, units, replies -> respond(exchange, replies));
+                    AtomicCommand write =
+                            TransferCommands.write(key, source, target, expected, ttl, elements(body, part));
+                    List<AtomicCommand> atomicCommands =
+                            hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
+                    executor.run(exchange, key, true, atomicCommands, replies -> respond(exchange, replies));
                 });
     }
 

@@ -12,9 +12,9 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
@@ -131,7 +131,7 @@ public final class FlushCommand {
     }
 
     private void clearDatabase(int selected, Bytes key) {
-        RunRequest request = new RunRequest(
+        RedisBatch request = new RedisBatch(
                 partitioning.of(key),
                 cluster.map().partitions(),
                 selected,
@@ -144,11 +144,12 @@ public final class FlushCommand {
         cluster.run(caller, request, outcome -> {
             inFlight--;
             switch (outcome) {
-                case RunOutcome.Done done when done.replies().getFirst() instanceof Reply.ErrorReply why -> failed(why);
-                case RunOutcome.Done done -> ackTracker.applied(request.partition(), applied(done.acks()));
-                case RunOutcome.NotServed(Problem problem, String detail) -> failed(Errors.ofRead(problem, detail));
-                case RunOutcome.Unknown _ -> failed(Errors.of(new Outcome.Unknown("")));
-                case RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+                case RedisOutcome.Done done
+                when done.replies().getFirst() instanceof Reply.ErrorReply why -> failed(why);
+                case RedisOutcome.Done done -> ackTracker.applied(request.partition(), applied(done.acks()));
+                case RedisOutcome.NotServed(Problem problem, String detail) -> failed(Errors.ofRead(problem, detail));
+                case RedisOutcome.Unknown _ -> failed(Errors.of(new Outcome.Unknown("")));
+                case RedisOutcome.ScriptMissing _, RedisOutcome.Blocked _, RedisOutcome.Woken _ ->
                     throw new IllegalStateException("the gateway handles " + outcome);
             }
             advance();

@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.wire.RunCodecV1;
+import io.quorate.core.wire.RedisCodecV1;
 import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.List;
@@ -18,8 +18,9 @@ import java.util.function.Function;
 /**
  * Reads and sets {@code notify-keyspace-events}, which every partition stores for itself.
  *
- * <p>Partition 0 is written last and is the one that is read, so a value that CONFIG GET shows is in effect in all partitions. Each value
- * has a higher version than the one that it replaces, so concurrent changes leave all partitions with the same value.
+ * <p>Partition 0 is written last and is the one that is read, so a value that CONFIG GET shows is in effect in all
+ * partitions. Each value has a higher version than the one that it replaces, so concurrent changes leave all partitions
+ * with the same value.
  */
 final class NotificationConfig {
 
@@ -75,20 +76,20 @@ final class NotificationConfig {
 
     /** Sends a value to a partition, and calls back with its previous value; empty after a failure. */
     private void send(int partition, KeyspaceEvents events, Consumer<Optional<KeyspaceEvents>> then) {
-        var request = new RunRequest(
+        var request = new RedisBatch(
                 partition,
                 cluster.map().partitions(),
                 0,
                 0,
                 true,
-                List.of(events.toUnit()),
+                List.of(events.toAtomicCommand()),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
         cluster.run(caller, request, outcome -> {
-            if (outcome instanceof RunOutcome.Done done
+            if (outcome instanceof RedisOutcome.Done done
                     && done.replies().getFirst() instanceof Reply.Bulk(Bytes stored)) {
-                then.accept(Optional.of(RunCodecV1.decodeEvents(stored)));
+                then.accept(Optional.of(RedisCodecV1.decodeEvents(stored)));
             } else {
                 failure = Optional.of(Errors.failure("TRYAGAIN partition " + partition + " is unavailable, so " + NAME
                         + " may differ between partitions; repeat the command"));

@@ -3,8 +3,8 @@ package io.quorate.server.redis.command;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public sealed interface Prepared {
     }
 
     /** Runs at the leader of its keys. */
-    record Keyed(CommandSpec<LeaderCommand> spec, Arguments arguments, Optional<RunRequest.Script> script)
+    record Keyed(CommandSpec<LeaderCommand> spec, Arguments arguments, Optional<RedisBatch.Script> script)
             implements Prepared {}
 
     /** Runs with no other command of the connection, because it spans the cluster or depends on earlier commands. */

@@ -8,8 +8,8 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.redis.command.ScriptCalls;
@@ -92,7 +92,7 @@ final class ScriptCommands {
         return new Prepared.Keyed(
                 spec,
                 new Arguments(args),
-                Optional.of(new RunRequest.Script(program.sha1(), Optional.of(program.source()))));
+                Optional.of(new RedisBatch.Script(program.sha1(), Optional.of(program.source()))));
     }
 
     private static Bytes sha1(Bytes given) {

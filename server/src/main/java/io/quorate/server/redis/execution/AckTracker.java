@@ -2,7 +2,7 @@ package io.quorate.server.redis.execution;
 
 import io.quorate.api.Outcome;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class AckTracker {
         byPartition.put(partition, new LastWrite(partition, write.acks(), write.replicas(), write.quorum()));
     }
 
-    void applied(RunRequest request, int acks, ClusterMap map) {
+    void applied(RedisBatch request, int acks, ClusterMap map) {
         byPartition.put(
                 request.partition(), new LastWrite(request.partition(), acks, map.replicas(), map.writeQuorum()));
     }

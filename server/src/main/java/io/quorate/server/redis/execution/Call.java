@@ -1,15 +1,15 @@
 package io.quorate.server.redis.execution;
 
 import io.quorate.core.access.Caller;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A unit to be sent to a partition's leader.
+ * An atomic command to be sent to a partition's leader.
  *
- * @param unit called when it is sent, because a transaction needs the results of the WATCH commands before it
+ * @param atomicCommand called when it is sent, because a transaction needs the results of the WATCH commands before it
  * @param scripts the scripts that it calls
  * @param spansPartitions whether it is a transaction across partitions, with this one as its home
  */
@@ -18,17 +18,17 @@ public record Call(
         int database,
         Caller caller,
         Kind kind,
-        List<RunRequest.Script> scripts,
-        Supplier<Unit> unit,
+        List<RedisBatch.Script> scripts,
+        Supplier<AtomicCommand> atomicCommand,
         boolean spansPartitions) {
     public Call(
             int partition,
             int database,
             Caller caller,
             Kind kind,
-            List<RunRequest.Script> scripts,
-            Supplier<Unit> unit) {
-        this(partition, database, caller, kind, scripts, unit, false);
+            List<RedisBatch.Script> scripts,
+            Supplier<AtomicCommand> atomicCommand) {
+        this(partition, database, caller, kind, scripts, atomicCommand, false);
     }
 
     public enum Kind {

@@ -15,10 +15,10 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.replica.state.Responder;
 import io.quorate.core.transaction.TransactionReply;
@@ -114,17 +114,18 @@ public final class Cluster {
                 _ -> Optional.empty());
     }
 
-    public void run(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
+    public void run(Caller as, RedisBatch request, Consumer<RedisOutcome> callback) {
         retrying(
                 settings.commandTimeoutMillis(),
                 (millis, done) -> service.as(as).run(request, millis, done),
-                outcome -> outcome instanceof RunOutcome.NotServed(Problem problem, String _)
+                outcome -> outcome instanceof RedisOutcome.NotServed(Problem problem, String _)
                         && problem == Problem.OVERLOADED,
                 callback);
     }
 
     /**
-     * Repeats an attempt that had no effect, because Redis clients do not. The last result stands after the timeout, or once the client has gone.
+     * Repeats an attempt that had no effect, because Redis clients do not. The last result stands after the timeout, or
+     * once the client has gone.
      *
      * @param attempt receives the remaining milliseconds
      */
@@ -143,7 +144,7 @@ public final class Cluster {
         }));
     }
 
-    WorkerService.BlockedCommand block(Caller as, RunRequest request, Consumer<RunOutcome> callback) {
+    WorkerService.BlockedCommand block(Caller as, RedisBatch request, Consumer<RedisOutcome> callback) {
         return service.as(as).block(request, settings.commandTimeoutMillis(), guarded(callback));
     }
 

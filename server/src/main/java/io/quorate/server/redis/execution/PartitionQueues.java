@@ -6,11 +6,11 @@ import io.quorate.api.Problem;
 import io.quorate.core.log.Publication;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.command.LeaderCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class PartitionQueues {
     private record QueuedCall(long number, long queue, Call call, Consumer<Reply> callback, List<Bytes> keys) {
         List<Bytes> storedKeys() {
             if (keys.isEmpty()) {
-                keys.addAll(LeaderCommands.storedKeys(call.unit().get(), call.database()));
+                keys.addAll(LeaderCommands.storedKeys(call.atomicCommand().get(), call.database()));
                 keys.sort(null);
             }
             return keys;
@@ -54,8 +54,8 @@ public final class PartitionQueues {
                     && (earlier.call.kind() == Call.Kind.WATCH
                             || !earlier.call.scripts().isEmpty()
                             || !call.scripts().isEmpty()
-                            || earlier.call.unit().get().isTransaction()
-                            || call.unit().get().isTransaction()
+                            || earlier.call.atomicCommand().get().isTransaction()
+                            || call.atomicCommand().get().isTransaction()
                             || intersect(earlier.storedKeys(), storedKeys()));
         }
 
@@ -126,14 +126,14 @@ public final class PartitionQueues {
      * @param callback also receives how long the command has waited, in nanoseconds
      */
     public WorkerService.BlockedCommand block(Call call, ObjLongConsumer<Reply> callback) {
-        RunRequest request =
-                request(call, call.kind().writes(), List.of(call.unit().get()), List.of());
+        RedisBatch request =
+                request(call, call.kind().writes(), List.of(call.atomicCommand().get()), List.of());
         return cluster.block(
                 call.caller(),
                 request,
                 outcome -> callback.accept(
                         replies(request, outcome).getFirst(),
-                        outcome instanceof RunOutcome.Done done ? done.waitedNanos() : 0));
+                        outcome instanceof RedisOutcome.Done done ? done.waitedNanos() : 0));
     }
 
     /** The partition of the latest message that is still waiting. A message that follows it there needs no extra commit. */
@@ -205,7 +205,7 @@ public final class PartitionQueues {
         inFlight++;
         Call first = queue.calls.getFirst().call();
 
-        RunRequest request = request(queue, first);
+        RedisBatch request = request(queue, first);
         cluster.run(first.caller(), request, outcome -> {
             List<Reply> replies = replies(request, outcome);
             // A read can wait for memory without holding any, and run again.
@@ -216,54 +216,57 @@ public final class PartitionQueues {
         });
     }
 
-    private RunRequest request(PartitionQueue queue, Call first) {
-        List<Unit> units = new ArrayList<>();
-        List<RunRequest.Script> scripts = new ArrayList<>(0);
+    private RedisBatch request(PartitionQueue queue, Call first) {
+        List<AtomicCommand> atomicCommands = new ArrayList<>();
+        List<RedisBatch.Script> scripts = new ArrayList<>(0);
         boolean writes = false;
         long bytes = 0;
         for (QueuedCall queued : queue.calls) {
             Call call = queued.call();
-            if (!units.isEmpty()
+            if (!atomicCommands.isEmpty()
                     && (call.database() != first.database()
                             || !call.caller().equals(first.caller())
                             || mustWait(queued))) {
                 break;
             }
-            Unit unit = call.unit().get();
-            units.add(unit);
-            bytes += unit.bytes();
+            AtomicCommand atomicCommand = call.atomicCommand().get();
+            atomicCommands.add(atomicCommand);
+            bytes += atomicCommand.bytes();
             writes |= call.kind().writes();
-            for (RunRequest.Script script : call.scripts()) {
+            for (RedisBatch.Script script : call.scripts()) {
                 if (!scripts.contains(script)) {
                     scripts.add(script);
                     bytes += script.source().map(Bytes::length).orElse(0);
                 }
             }
-            if (call.kind() == Call.Kind.WATCH || bytes >= REQUEST_BYTES || units.size() == RunRequest.MAX_UNITS) {
+            if (call.kind() == Call.Kind.WATCH
+                    || bytes >= REQUEST_BYTES
+                    || atomicCommands.size() == RedisBatch.MAX_COMMANDS) {
                 break;
             }
         }
-        RunRequest request = request(first, writes, units, scripts);
+        RedisBatch request = request(first, writes, atomicCommands, scripts);
         return first.spansPartitions() ? request.acrossPartitions() : request;
     }
 
-    private RunRequest request(Call first, boolean writes, List<Unit> units, List<RunRequest.Script> scripts) {
-        return new RunRequest(
+    private RedisBatch request(
+            Call first, boolean writes, List<AtomicCommand> atomicCommands, List<RedisBatch.Script> scripts) {
+        return new RedisBatch(
                 first.partition(),
                 cluster.map().partitions(),
                 first.database(),
                 cluster.settings().maxValueBytes(),
                 writes,
-                units,
+                atomicCommands,
                 scripts,
                 lastPublished,
                 Optional.empty());
     }
 
-    private List<Reply> replies(RunRequest request, RunOutcome outcome) {
-        int count = request.units().size();
+    private List<Reply> replies(RedisBatch request, RedisOutcome outcome) {
+        int count = request.atomicCommands().size();
         return switch (outcome) {
-            case RunOutcome.Done done -> {
+            case RedisOutcome.Done done -> {
                 if (done.acks() > 0) {
                     ackTracker.applied(request, done.acks(), cluster.map());
                 }
@@ -273,10 +276,10 @@ public final class PartitionQueues {
                 }
                 yield done.replies();
             }
-            case RunOutcome.NotServed(Problem problem, String detail) ->
+            case RedisOutcome.NotServed(Problem problem, String detail) ->
                 Collections.nCopies(count, Errors.ofRead(problem, detail));
-            case RunOutcome.Unknown _ -> Collections.nCopies(count, Errors.of(new Outcome.Unknown("")));
-            case RunOutcome.ScriptMissing _, RunOutcome.Blocked _, RunOutcome.Woken _ ->
+            case RedisOutcome.Unknown _ -> Collections.nCopies(count, Errors.of(new Outcome.Unknown("")));
+            case RedisOutcome.ScriptMissing _, RedisOutcome.Blocked _, RedisOutcome.Woken _ ->
                 throw new IllegalStateException("the gateway handles " + outcome);
         };
     }

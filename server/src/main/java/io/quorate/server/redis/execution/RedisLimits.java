@@ -1,6 +1,6 @@
 package io.quorate.server.redis.execution;
 
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.AtomicCommand;
 
 /**
  * Per-client and per-worker limits.
@@ -24,7 +24,7 @@ public record RedisLimits(
         long replyBytes,
         long stalledMillis) {
     /** Limits on the commands between MULTI and EXEC. */
-    public static final int MAX_QUEUED = Unit.MAX_COMMANDS;
+    public static final int MAX_QUEUED = AtomicCommand.MAX_COMMANDS;
 
     public static final int MAX_QUEUED_BYTES = 4 << 20;
 

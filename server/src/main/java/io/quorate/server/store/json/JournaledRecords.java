@@ -55,7 +55,7 @@ final class JournaledRecords {
         return records.entrySet().stream()
                 .map(each -> each.getKey().startsWith(PAGE)
                         ? new KeyRecord(Space.PAGES, pageKey(each.getKey()), each.getValue())
-                        : new KeyRecord(Space.IDEMPOTENCY, each.getKey(), each.getValue()))
+                        : new KeyRecord(Space.SYSTEM, each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(KeyRecord::space))
                 .toList();
     }

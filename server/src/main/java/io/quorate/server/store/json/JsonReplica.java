@@ -27,7 +27,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a JSON store. Its key set and metadata ({@link ReplicaMeta}, "meta") are in memory, and its records are in files.
+ * One replica of a JSON store. Its key set and metadata ({@link ReplicaMeta}, "meta") are in memory, and its records
+ * are in files.
  *
  * <p>Thread-safe. Writes are serialized; readers block only while files are renamed.
  */
@@ -178,7 +179,7 @@ final class JsonReplica {
         try (var _ = acquire(lock.readLock())) {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
-                case IDEMPOTENCY, PAGES -> journaled.read(space, key);
+                case SYSTEM, PAGES -> journaled.read(space, key);
             };
         }
     }
@@ -193,7 +194,7 @@ final class JsonReplica {
         try {
             return files.read(key);
         } catch (IOException | MalformedException e) {
-            throw new SpaceKey(Space.KEYS, key).damaged(layout.root(), partition, e);
+            throw new SpaceKey(Space.KEYS, key).corrupted(layout.root(), partition, e);
         }
     }
 

@@ -68,7 +68,7 @@ final class JsonSnapshotSink implements SnapshotSink {
                     contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
                     added.add(key);
                 }
-                case IDEMPOTENCY, PAGES ->
+                case SYSTEM, PAGES ->
                     idempotencyPuts.put(JournaledRecords.journalKey(pair.space(), key), Optional.of(record));
             }
         }

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>After a crash, files may be newer than the replica's meta; replaying the log from there restores consistency. All
  * partitions share one directory, which is safe because a key never changes its partition. Records are read from their
- * files on every call, and a corrupt or deleted file marks the replica as damaged. Thread-safe. After {@link #close},
+ * files on every call, and a corrupt or deleted file marks the replica as corrupted. Thread-safe. After {@link #close},
  * calls throw {@link IllegalStateException}.
  */
 public final class JsonStore implements KeyValueStore {

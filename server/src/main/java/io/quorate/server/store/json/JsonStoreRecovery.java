@@ -33,7 +33,7 @@ final class JsonStoreRecovery {
         try {
             JsonInstall.finishAll(layout);
         } catch (MalformedException e) {
-            throw StoreFormat.damaged(layout.root(), "invalid snapshot in an interrupted install", e);
+            throw StoreFormat.corrupted(layout.root(), "invalid snapshot in an interrupted install", e);
         }
     }
 
@@ -41,7 +41,7 @@ final class JsonStoreRecovery {
         if (Files.exists(layout.format())) {
             StoreFormat.check(Bytes.wrap(Files.readAllBytes(layout.format())), layout.root());
         } else if (!DurableFiles.list(layout.replicas()).isEmpty()) {
-            throw StoreFormat.damaged(layout.root(), "the format record is missing", null);
+            throw StoreFormat.corrupted(layout.root(), "the format record is missing", null);
         } else {
             DurableFiles.replace(layout.format(), StoreFormat.encode(StoreFormat.CURRENT));
             DurableFiles.syncDirectory(layout.metadata());
@@ -69,7 +69,7 @@ final class JsonStoreRecovery {
         try {
             replica.load();
         } catch (MalformedException e) {
-            throw StoreFormat.damaged(layout.root(), "invalid replica meta record", e);
+            throw StoreFormat.corrupted(layout.root(), "invalid replica meta record", e);
         }
     }
 }

@@ -39,7 +39,7 @@ record JsonView(int partition, Path root, Path directory, List<Bytes> keys, List
                 sizeBytes += Files.size(copy);
             } catch (NoSuchFileException missing) {
                 DurableFiles.deleteDirectory(directory);
-                throw new SpaceKey(Space.KEYS, key).damaged(layout.root(), partition, missing);
+                throw new SpaceKey(Space.KEYS, key).corrupted(layout.root(), partition, missing);
             }
         }
         for (KeyRecord each : journaled) {
@@ -70,7 +70,7 @@ record JsonView(int partition, Path root, Path directory, List<Bytes> keys, List
             Record record = KeyFiles.read(directory.resolve(JsonNames.of(key)), key);
             return new KeyRecord(Space.KEYS, key, record);
         } catch (IOException | MalformedException e) {
-            throw new SpaceKey(Space.KEYS, key).damaged(root, partition, e);
+            throw new SpaceKey(Space.KEYS, key).corrupted(root, partition, e);
         }
     }
 

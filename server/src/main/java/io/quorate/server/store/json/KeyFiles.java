@@ -98,7 +98,7 @@ final class KeyFiles {
         try {
             return Optional.of(read(key));
         } catch (IOException | MalformedException unreadable) {
-            // The damage is reported when the key is read.
+            // The corruption is reported when the key is read.
             return Optional.empty();
         }
     }

@@ -9,24 +9,24 @@ import org.rocksdb.RocksDB;
  * never rewrites its input files.
  */
 final class CorruptionListener extends AbstractEventListener {
-    private volatile boolean damaged;
+    private volatile boolean corrupted;
 
     CorruptionListener() {
         super(EnabledEventCallback.ON_COMPACTION_COMPLETED);
     }
 
     boolean foundCorruption() {
-        return damaged;
+        return corrupted;
     }
 
     void markCorrupt() {
-        damaged = true;
+        corrupted = true;
     }
 
     @Override
     public void onCompactionCompleted(RocksDB db, CompactionJobInfo compaction) {
         if (RocksFailure.isCorruption(compaction.status())) {
-            damaged = true;
+            corrupted = true;
         }
     }
 }

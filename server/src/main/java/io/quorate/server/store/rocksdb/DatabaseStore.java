@@ -6,7 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.ReplicaMeta;
@@ -67,9 +67,9 @@ final class DatabaseStore implements KeyValueStore {
         return open(directory, memory, false);
     }
 
-    /** @param damaged whether files are known to be corrupt; opens leniently, so that the others can be read */
-    static DatabaseStore open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
-        RocksDatabase database = RocksDatabase.open(directory, memory, damaged);
+    /** @param corrupted whether files are known to be corrupt; opens leniently, so that the others can be read */
+    static DatabaseStore open(Path directory, RocksMemory memory, boolean corrupted) throws StoreOpenException {
+        RocksDatabase database = RocksDatabase.open(directory, memory, corrupted);
         try (var _ = database.enter()) {
             return new DatabaseStore(database, RocksReplicas.load(database));
         } catch (StoreOpenException | RuntimeException e) {
@@ -139,7 +139,7 @@ final class DatabaseStore implements KeyValueStore {
                 }
                 pages.add(cursor.key());
             }
-        } catch (DamagedException reportedByReads) {
+        } catch (CorruptionException reportedByReads) {
             return deleted.union(range);
         }
         pages.forEach(page -> batch.delete(RocksFamily.DATA, page));
@@ -300,8 +300,8 @@ final class DatabaseStore implements KeyValueStore {
         return state == null ? -1 : state.meta().generation();
     }
 
-    boolean isDamaged() {
-        return database.isDamaged();
+    boolean isCorrupted() {
+        return database.isCorrupted();
     }
 
     /** Stops compactions and marks the format as migrating, so that releases without migration reject the store. */

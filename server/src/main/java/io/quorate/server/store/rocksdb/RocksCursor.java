@@ -41,7 +41,7 @@ final class RocksCursor implements AutoCloseable {
         iterator.seek(from);
     }
 
-    /** Whether the cursor is at an entry; throws {@link io.quorate.core.port.DamagedException} on corruption. */
+    /** Whether the cursor is at an entry; throws {@link io.quorate.core.port.CorruptionException} on corruption. */
     boolean valid() {
         if (iterator.isValid()) {
             return true;

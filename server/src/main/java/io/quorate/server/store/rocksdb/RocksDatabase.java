@@ -3,7 +3,7 @@ package io.quorate.server.store.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.files.Directories;
@@ -66,9 +66,9 @@ final class RocksDatabase implements AutoCloseable {
         this.guard = new CloseGuard("the store in " + directory);
     }
 
-    /** @param damaged whether files are known to be corrupt; disables compactions and paranoid checks */
-    static RocksDatabase open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
-        RocksOptions options = new RocksOptions(memory, damaged);
+    /** @param corrupted whether files are known to be corrupt; disables compactions and paranoid checks */
+    static RocksDatabase open(Path directory, RocksMemory memory, boolean corrupted) throws StoreOpenException {
+        RocksOptions options = new RocksOptions(memory, corrupted);
         try {
             Directories.create(directory);
             checkFamilies(directory);
@@ -140,12 +140,12 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** Decodes a record, or reports it as damaged. */
+    /** Decodes a record, or reports it as corrupted. */
     Record decoded(int partition, SpaceKey at, byte[] encoded) {
         try {
             return RecordCodecV1.decode(Bytes.wrap(encoded));
         } catch (MalformedException e) {
-            throw at.damaged(directory, partition, e);
+            throw at.corrupted(directory, partition, e);
         }
     }
 
@@ -184,8 +184,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /**
-     * Deletes an unreferenced key generation. If a replica owned it, the unreferenced marker must already be flushed. Whole files
-     * are deleted immediately unless a snapshot is open; compaction reclaims the rest.
+     * Deletes an unreferenced key generation. If a replica owned it, the unreferenced marker must already be flushed.
+     * Whole files are deleted immediately unless a snapshot is open; compaction reclaims the rest.
      */
     void removeUnreferenced(int partition, int keyGeneration) {
         try (RocksBatch batch = batch(0)) {
@@ -252,11 +252,11 @@ final class RocksDatabase implements AutoCloseable {
             return failed("reading", cause);
         }
         options.corruptionListener().markCorrupt();
-        return new DamagedException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
+        return new CorruptionException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
     }
 
     /** Whether a read or a compaction has found corrupt files. */
-    boolean isDamaged() {
+    boolean isCorrupted() {
         return options.corruptionListener().foundCorruption();
     }
 

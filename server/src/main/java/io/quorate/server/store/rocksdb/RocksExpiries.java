@@ -1,7 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.api.Record;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.server.store.ReplicaState;
@@ -55,8 +55,8 @@ final class RocksExpiries {
         heads.put(state.meta().partition(), new Head(state, earliest));
         try {
             find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
-        } catch (DamagedException found) {
-            LOG.debug("Skipping the expiry index cleanup of damaged partition {}", found.partition());
+        } catch (CorruptionException found) {
+            LOG.debug("Skipping the expiry index cleanup of corrupted partition {}", found.partition());
         }
     }
 

@@ -11,14 +11,14 @@ import org.rocksdb.Status;
 
 /** Translates RocksDB errors. */
 final class RocksFailure {
-    static final String FILES_ARE_DAMAGED = "files are damaged";
+    static final String FILES_ARE_CORRUPTED = "files are corrupted";
 
     private RocksFailure() {}
 
     /** Describes a failure of an open store. */
     static UncheckedIOException ioFailure(Path directory, String operation, RocksDBException cause) {
         String message = "The store in " + directory + " failed while " + operation + ": " + cause.getMessage()
-                + (is(cause, Status.Code.Corruption) ? "; " + FILES_ARE_DAMAGED : "")
+                + (is(cause, Status.Code.Corruption) ? "; " + FILES_ARE_CORRUPTED : "")
                 + ". Previously synced data is preserved.";
         return new UncheckedIOException(new IOException(message, cause));
     }
@@ -41,7 +41,7 @@ final class RocksFailure {
             return StoreOpenException.alreadyOpen(directory, cause);
         }
         if (is(cause, Status.Code.Corruption)) {
-            return StoreFormat.damaged(directory, "RocksDB cannot read its files", cause);
+            return StoreFormat.corrupted(directory, "RocksDB cannot read its files", cause);
         }
         return new StoreOpenException("Cannot open the store in " + directory + ": " + message, cause);
     }

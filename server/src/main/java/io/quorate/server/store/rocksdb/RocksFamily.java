@@ -29,7 +29,7 @@ enum RocksFamily {
     static RocksFamily of(Space space) {
         return switch (space) {
             case KEYS, PAGES -> DATA;
-            case IDEMPOTENCY -> IDEMPOTENCY;
+            case SYSTEM -> IDEMPOTENCY;
         };
     }
 

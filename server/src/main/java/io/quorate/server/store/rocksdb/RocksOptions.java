@@ -39,16 +39,16 @@ final class RocksOptions implements AutoCloseable {
 
     private final CorruptionListener corruptionListener = track(new CorruptionListener());
     private final DBOptions database;
-    private final boolean damaged;
+    private final boolean corrupted;
     private final BloomFilter bloom;
     private final List<ColumnFamilyDescriptor> families;
     private final WriteOptions writeWithoutWal;
     private final FlushOptions flush;
     private final ReadOptions read;
 
-    /** @param damaged whether the database is known to have corrupt files */
-    RocksOptions(RocksMemory memory, boolean damaged) {
-        this.damaged = damaged;
+    /** @param corrupted whether the database is known to have corrupt files */
+    RocksOptions(RocksMemory memory, boolean corrupted) {
+        this.corrupted = corrupted;
         bloom = track(new BloomFilter(BLOOM_BITS_PER_KEY, false));
         database = databaseOptions(memory);
         families = Stream.of(RocksFamily.values())
@@ -66,7 +66,7 @@ final class RocksOptions implements AutoCloseable {
                 .setAtomicFlush(true)
                 // With paranoid checks a corrupt database fails to open or rejects writes; without them RocksDB hangs
                 // on a full disk.
-                .setParanoidChecks(!damaged)
+                .setParanoidChecks(!corrupted)
                 .setListeners(List.of(corruptionListener))
                 .setWriteBufferManager(memory.writeBuffers())
                 .setMaxBackgroundJobs(memory.settings().backgroundJobs())
@@ -109,7 +109,7 @@ final class RocksOptions implements AutoCloseable {
         return track(new ColumnFamilyOptions())
                 .setWriteBufferSize(bufferBytes)
                 .setTargetFileSizeBase(FILE_BYTES)
-                .setDisableAutoCompactions(damaged)
+                .setDisableAutoCompactions(corrupted)
                 .setTableFormatConfig(table);
     }
 

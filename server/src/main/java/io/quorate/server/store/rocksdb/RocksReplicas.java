@@ -1,7 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.GenerationRule;
@@ -44,8 +44,8 @@ final class RocksReplicas {
                 replicas.register(ReplicaStateV3.decode(Bytes.wrap(cursor.value())), cursor.key());
             }
             replicas.removeUnreferenced();
-        } catch (MalformedException | DamagedException e) {
-            throw StoreFormat.damaged(database.directory(), "invalid replica meta record", e);
+        } catch (MalformedException | CorruptionException e) {
+            throw StoreFormat.corrupted(database.directory(), "invalid replica meta record", e);
         }
         return replicas;
     }

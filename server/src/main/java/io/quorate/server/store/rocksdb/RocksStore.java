@@ -5,7 +5,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.ReplicaMeta;
@@ -13,8 +13,8 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
 import io.quorate.server.files.Directories;
+import io.quorate.server.store.CorruptStoreException;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.store.StoreDamagedException;
 import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * under a fresh key generation, and one write of the meta record switches to it.
  *
  * <p>RocksDB cannot compact a corrupt file, and corruption makes nearby keys of any replica unreadable. All replicas
- * then migrate to a second database: a damaged one when it receives its leader's snapshot, the others one at a time. If
+ * then migrate to a second database: a corrupted one when it receives its leader's snapshot, the others one at a time. If
  * a replica is in both databases, the higher generation wins, and the second database wins a tie. When the migration is
  * complete, the second database replaces the first.
  *
@@ -56,7 +56,7 @@ public final class RocksStore implements KeyValueStore {
      * Part of the error message when RocksDB rejects writes because a compaction found corruption. The store accepts
      * writes again after it is reopened.
      */
-    public static final String FILES_ARE_DAMAGED = RocksFailure.FILES_ARE_DAMAGED;
+    public static final String FILES_ARE_CORRUPTED = RocksFailure.FILES_ARE_CORRUPTED;
 
     private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
     private static final int CHUNK_BYTES = 512 << 10;
@@ -90,7 +90,7 @@ public final class RocksStore implements KeyValueStore {
         boolean knownCorrupt = Files.exists(nextDirectory);
         try {
             return DatabaseStore.open(directory, memory, knownCorrupt);
-        } catch (StoreDamagedException e) {
+        } catch (CorruptStoreException e) {
             if (knownCorrupt) {
                 throw e;
             }
@@ -126,7 +126,7 @@ public final class RocksStore implements KeyValueStore {
 
     /** Returns the database for incoming snapshots, and starts a migration if the first one is corrupt. */
     private DatabaseStore target() {
-        if (second == null && first.isDamaged()) {
+        if (second == null && first.isCorrupted()) {
             try {
                 startMigration();
             } catch (StoreOpenException e) {
@@ -178,7 +178,7 @@ public final class RocksStore implements KeyValueStore {
                 sink.add(chunk.get());
             }
             sink.install(meta);
-        } catch (DamagedException e) {
+        } catch (CorruptionException e) {
             unreadable.add(meta.partition());
             throw e;
         } finally {
@@ -286,7 +286,7 @@ public final class RocksStore implements KeyValueStore {
     public void close() {
         swapLock.writeLock().lock();
         try {
-            if (first.isDamaged()) {
+            if (first.isCorrupted()) {
                 Directories.create(nextDirectory);
             }
         } catch (IOException e) {

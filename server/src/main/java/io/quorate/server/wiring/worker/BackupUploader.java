@@ -7,7 +7,7 @@ import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupPacer;
 import io.quorate.server.backup.BackupSecrets;
@@ -216,8 +216,8 @@ final class BackupUploader {
                                             bytes -> throttle(plan, bytes))
                                     .with(snapshot.request().clockOffset()))
                     .ifPresent(copy -> stored(plan, copy));
-        } catch (DamagedException damage) {
-            store.damaged(damage);
+        } catch (CorruptionException corruption) {
+            store.corrupted(corruption);
         }
     }
 

@@ -41,7 +41,7 @@ final class IdentityFile {
         try {
             return Optional.of(parse(Files.readAllLines(file)));
         } catch (IOException | IllegalArgumentException e) {
-            throw damaged(e);
+            throw corrupted(e);
         }
     }
 
@@ -81,7 +81,7 @@ final class IdentityFile {
         return value;
     }
 
-    private StartupException damaged(Exception cause) {
+    private StartupException corrupted(Exception cause) {
         return new StartupException(
                 "File " + file + " is corrupt (" + cause.getMessage()
                         + "). Move the data directory away; the worker will then start empty and copy its data"

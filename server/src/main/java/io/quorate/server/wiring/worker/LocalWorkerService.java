@@ -23,8 +23,8 @@ import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
 import java.util.LinkedHashMap;
@@ -108,9 +108,9 @@ final class LocalWorkerService implements WorkerService {
             case ClientReply.Read(ReadOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Scanned(ScanOutcome.NotServed(Problem problem, String _)) -> problem.type();
             case ClientReply.Watched(WatchOutcome.NotServed(Problem problem, String _), var _) -> problem.type();
-            case ClientReply.Executed(RunOutcome.NotServed(Problem problem, String _)) -> problem.type();
-            case ClientReply.Executed(RunOutcome.Unknown _) -> "unknown";
-            case ClientReply.Executed(RunOutcome.Done done) when done.acks() > 0 -> "applied";
+            case ClientReply.Executed(RedisOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Executed(RedisOutcome.Unknown _) -> "unknown";
+            case ClientReply.Executed(RedisOutcome.Done done) when done.acks() > 0 -> "applied";
             case ClientReply.Read _,
                     ClientReply.Executed _,
                     ClientReply.Scanned _,
@@ -137,16 +137,16 @@ final class LocalWorkerService implements WorkerService {
     }
 
     @Override
-    public void run(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
+    public void run(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
         send(
-                new ClientRequest.Run(request),
+                new ClientRequest.Redis(request),
                 timeoutMillis,
                 response -> callback.accept(((ClientReply.Executed) response).outcome()));
     }
 
     @Override
-    public BlockedCommand block(RunRequest request, long timeoutMillis, Consumer<RunOutcome> callback) {
-        var run = new ClientRequest.Run(request);
+    public BlockedCommand block(RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
+        var run = new ClientRequest.Redis(request);
         if (!run.isAllowedBy(access.of(caller))) {
             return WorkerService.super.block(request, timeoutMillis, callback);
         }

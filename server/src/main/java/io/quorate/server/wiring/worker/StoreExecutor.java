@@ -1,7 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.SnapshotSink;
@@ -65,7 +65,7 @@ final class StoreExecutor {
     private final ExecutorService scanner;
     private final Map<Long, OpenSource> sources = new HashMap<>();
     private final Map<Integer, SnapshotSink> sinks = new HashMap<>();
-    private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> corrupted = ConcurrentHashMap.newKeySet();
     private final Scrubber scrubber;
 
     StoreExecutor(String name, KeyValueStore store, Core core, Clock clock) {
@@ -77,7 +77,7 @@ final class StoreExecutor {
                 Thread.ofPlatform().daemon().name(name + "-store").factory());
         this.scanner = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name(name + "-scan").factory());
-        this.scrubber = new Scrubber(name, store, this::damaged, clock);
+        this.scrubber = new Scrubber(name, store, this::corrupted, clock);
         this.readers = Executors.newFixedThreadPool(
                 READERS, Thread.ofPlatform().daemon().name(name + "-read-", 0).factory());
         scrubber.start();
@@ -88,8 +88,8 @@ final class StoreExecutor {
             try {
                 var record = store.read(load.partition(), load.space(), load.key());
                 core.post(running -> running.loaded(load.partition(), load.readId(), record, clock.now()));
-            } catch (DamagedException damage) {
-                readFailed(load.partition(), load.readId(), damage);
+            } catch (CorruptionException corruption) {
+                readFailed(load.partition(), load.readId(), corruption);
             }
         });
     }
@@ -100,28 +100,28 @@ final class StoreExecutor {
                 var page = scan.memory()
                         .page(scan.request(), (from, limit) -> store.recordsFrom(scan.partition(), from, limit));
                 core.post(running -> running.scanned(scan.partition(), scan.readId(), page, clock.now()));
-            } catch (DamagedException damage) {
-                readFailed(scan.partition(), scan.readId(), damage);
+            } catch (CorruptionException corruption) {
+                readFailed(scan.partition(), scan.readId(), corruption);
             }
         });
     }
 
-    private void readFailed(int partition, long load, DamagedException damage) {
-        damaged(damage);
+    private void readFailed(int partition, long load, CorruptionException corruption) {
+        corrupted(corruption);
         core.post(running -> running.loadFailed(partition, load, clock.now()));
     }
 
-    /** Marks one replica as damaged and notifies the core. */
-    void damaged(DamagedException damage) {
-        int partition = damage.partition();
-        if (damaged.add(partition)) {
+    /** Marks one replica as corrupted and notifies the core. */
+    void corrupted(CorruptionException corruption) {
+        int partition = corruption.partition();
+        if (corrupted.add(partition)) {
             LOG.error(
-                    "The replica of partition {} is damaged and will be rebuilt from its leader: {}",
+                    "The replica of partition {} is corrupted and will be rebuilt from its leader: {}",
                     partition,
-                    damage.getMessage());
+                    corruption.getMessage());
             run(writer, this::maintain);
         }
-        core.post(running -> running.damaged(partition, clock.now()));
+        core.post(running -> running.corrupted(partition, clock.now()));
     }
 
     /** Runs the action on a reader thread. */
@@ -147,7 +147,7 @@ final class StoreExecutor {
             case Effect.Flush flush -> {
                 store.write(flush.meta(), flush.table().cleared(), flush.table().sorted());
                 if (!flush.meta().present()) {
-                    damaged.remove(partition);
+                    corrupted.remove(partition);
                 }
                 core.post(running -> running.flushed(partition, flush.table(), clock.now()));
                 measure(partition);
@@ -223,8 +223,8 @@ final class StoreExecutor {
         boolean more;
         try {
             more = sources.isEmpty() && sinks.isEmpty() && snapshots.isEmpty() && store.maintain();
-        } catch (DamagedException found) {
-            damaged(found);
+        } catch (CorruptionException found) {
+            corrupted(found);
             more = true;
         }
         if (more) {
@@ -233,8 +233,8 @@ final class StoreExecutor {
     }
 
     private void repaired(int partition) {
-        if (damaged.remove(partition)) {
-            LOG.info("The damaged replica of partition {} was rebuilt from its leader", partition);
+        if (corrupted.remove(partition)) {
+            LOG.info("The corrupted replica of partition {} was rebuilt from its leader", partition);
         }
     }
 
@@ -250,8 +250,8 @@ final class StoreExecutor {
             executor.execute(() -> {
                 try {
                     work.run();
-                } catch (DamagedException damage) {
-                    damaged(damage);
+                } catch (CorruptionException corruption) {
+                    corrupted(corruption);
                 } catch (RuntimeException | Error e) {
                     core.failed(e);
                 }
@@ -264,7 +264,7 @@ final class StoreExecutor {
 
     /** Thread-safe. */
     StoreStats stats() {
-        return new StoreStats(damaged.size(), scrubber.bytes(), scrubber.completedMillis());
+        return new StoreStats(corrupted.size(), scrubber.bytes(), scrubber.completedMillis());
     }
 
     /** Waits with a timeout for queued work to finish. */

@@ -3,10 +3,10 @@ package io.quorate.server.wiring.worker;
 /**
  * Corruption and scrub statistics.
  *
- * @param damaged the number of replicas with unreadable data
+ * @param corrupted the number of replicas with unreadable data
  * @param bytesRead bytes scrubbed since startup
  * @param scrubbedAtMillis the wall-clock time at which the last scrub completed, or 0
  */
-public record StoreStats(int damaged, long bytesRead, long scrubbedAtMillis) {
+public record StoreStats(int corrupted, long bytesRead, long scrubbedAtMillis) {
     static final StoreStats NONE = new StoreStats(0, 0, 0);
 }

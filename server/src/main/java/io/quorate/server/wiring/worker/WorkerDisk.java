@@ -10,8 +10,8 @@ import io.quorate.server.log.LogOpener;
 import io.quorate.server.log.LogSettings;
 import io.quorate.server.log.RecoveredLog;
 import io.quorate.server.log.SharedLog;
+import io.quorate.server.store.CorruptStoreException;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.store.StoreDamagedException;
 import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.json.JsonStore;
 import io.quorate.server.store.rocksdb.RocksMemory;
@@ -103,8 +103,8 @@ final class WorkerDisk {
         KeyValueStore store;
         try {
             store = openStore(directory, options);
-        } catch (StoreDamagedException damaged) {
-            startEmpty(directory, identity, String.valueOf(damaged.getMessage()));
+        } catch (CorruptStoreException corrupted) {
+            startEmpty(directory, identity, String.valueOf(corrupted.getMessage()));
             return Optional.empty();
         }
         Recovery recovery = new Recovery();

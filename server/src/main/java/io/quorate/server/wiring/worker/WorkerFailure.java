@@ -17,7 +17,7 @@ public sealed interface WorkerFailure {
     record Fatal(String message) implements WorkerFailure {
         /** Whether a restart recovers from this failure. */
         public boolean isRestartable() {
-            return message.contains(RocksStore.FILES_ARE_DAMAGED);
+            return message.contains(RocksStore.FILES_ARE_CORRUPTED);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.LogRecordCodecV1;
@@ -166,7 +166,7 @@ final class WorkerLoop implements StoreExecutor.Core {
 
     /** Submits a blocking Redis command. */
     WorkerService.BlockedCommand block(
-            String user, RunRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+            String user, RedisBatch request, long timeoutMillis, Consumer<ClientReply> callback) {
         long requestId = requestIds.next();
         requests.put(requestId, new PendingRequest(user, callback));
         input(running -> running.block(requestId, user, request, timeoutMillis * Now.NANOS_PER_MILLI, now()));

@@ -27,7 +27,7 @@ public final class WorkerMeters {
         meters.gauge(
                 "quorate.partitions.damaged",
                 "Number of replicas on this worker with corrupt or unreadable data.",
-                current -> current.store().damaged());
+                current -> current.store().corrupted());
         meters.gauge(
                 "quorate.store.read.through.time.seconds",
                 "Unix time at which the last scrub of the store completed, or 0 if none has.",

@@ -5,11 +5,11 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.AccessService;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.server.redis.execution.SharedState;
 import io.quorate.server.redis.pubsub.SubscriptionCounts;
@@ -51,7 +51,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     }
 
     @Override
-    public Optional<ScriptEngine.Program> program(RunRequest.Script script) {
+    public Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
         Optional<ScriptEngine.Program> cached = scripts.find(script.sha1());
         try {
             return cached.isPresent() || script.source().isEmpty()
@@ -95,7 +95,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     public boolean storesPages(int partition) {
         try {
             return store.hasPages(partition);
-        } catch (DamagedException reportedByReads) {
+        } catch (CorruptionException reportedByReads) {
             return true;
         }
     }
@@ -111,7 +111,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         }
         try {
             return Optional.of(new Stored(store.read(partition, space, key)));
-        } catch (DamagedException reportedByAsyncRead) {
+        } catch (CorruptionException reportedByAsyncRead) {
             return Optional.empty();
         } finally {
             long tookNanos = System.nanoTime() - startNanos;

@@ -18,7 +18,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.port.SnapshotSink;
@@ -108,12 +108,12 @@ class JsonStoreTest {
     void aCorruptFileIsReportedAsDamageNotAsAbsent() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         long digest = store.digest(5);
-        for (String damage :
+        for (String corruption :
                 List.of("", "{", "[]", "{\"value\": 1}", "{\"value\": \"one\"} x", "{\"no\": \"value\"}")) {
-            Files.writeString(root.resolve("a"), damage);
-            assertDamaged(() -> store.read(5, Space.KEYS, key("a")));
-            assertDamaged(() -> store.digest(5));
-            assertDamaged(() -> store.recordsFrom(5, key("a"), 10));
+            Files.writeString(root.resolve("a"), corruption);
+            assertCorrupted(() -> store.read(5, Space.KEYS, key("a")));
+            assertCorrupted(() -> store.digest(5));
+            assertCorrupted(() -> store.recordsFrom(5, key("a"), 10));
         }
         assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(2, "two"));
 
@@ -133,8 +133,10 @@ class JsonStoreTest {
         assertThat(store.digest(5)).isNotEqualTo(digest);
     }
 
-    private static void assertDamaged(ThrowingCallable reading) {
-        assertThatExceptionOfType(DamagedException.class).isThrownBy(reading).returns(5, DamagedException::partition);
+    private static void assertCorrupted(ThrowingCallable reading) {
+        assertThatExceptionOfType(CorruptionException.class)
+                .isThrownBy(reading)
+                .returns(5, CorruptionException::partition);
     }
 
     @Test
@@ -144,11 +146,11 @@ class JsonStoreTest {
         long digest = store.digest(5);
         Files.delete(root.resolve("a"));
 
-        assertDamaged(() -> store.digest(5));
+        assertCorrupted(() -> store.digest(5));
         reopen();
-        assertDamaged(() -> store.read(5, Space.KEYS, key("a")));
-        assertDamaged(() -> store.digest(5));
-        assertDamaged(() -> store.openSnapshot(5));
+        assertCorrupted(() -> store.read(5, Space.KEYS, key("a")));
+        assertCorrupted(() -> store.digest(5));
+        assertCorrupted(() -> store.openSnapshot(5));
 
         install(store, meta(5, 1, 2), Map.of(key("a"), record(1, "one"), key("b"), record(2, "two")));
         assertThat(store.digest(5)).isEqualTo(digest);
@@ -160,7 +162,7 @@ class JsonStoreTest {
         Files.writeString(root.resolve("b"), "{}");
 
         try (SnapshotSource source = store.openSnapshot(5)) {
-            assertDamaged(() -> source.next(10_000));
+            assertCorrupted(() -> source.next(10_000));
         }
     }
 
@@ -248,7 +250,7 @@ class JsonStoreTest {
         store.write(meta(5, 0, 2, 1), List.of(remember("i", expiring)));
         store.sync();
         reopen();
-        assertThat(store.read(5, Space.IDEMPOTENCY, key("i"))).contains(expiring);
+        assertThat(store.read(5, Space.SYSTEM, key("i"))).contains(expiring);
         assertThat(store.expired(5, 100, 10).due()).hasSize(2);
     }
 
@@ -278,7 +280,7 @@ class JsonStoreTest {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         for (int i = 0; i < 1_300; i++) {
             records.put(new SpaceKey(Space.KEYS, key("k" + i)), record(1, "v"));
-            records.put(new SpaceKey(Space.IDEMPOTENCY, key("k" + i)), record(1, "v"));
+            records.put(new SpaceKey(Space.SYSTEM, key("k" + i)), record(1, "v"));
         }
         SnapshotSink sink = store.stageSnapshot(5);
         StoreSamples.chunksOfAll(records).forEach(sink::add);

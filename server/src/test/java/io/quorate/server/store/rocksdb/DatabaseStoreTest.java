@@ -16,7 +16,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.server.store.DurableFiles;
@@ -224,17 +224,17 @@ class DatabaseStoreTest {
         store = DatabaseStore.open(directory.resolve("store"), memory);
 
         assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(2, "two"));
-        assertDamaged(5, () -> store.read(5, Space.KEYS, key("a")));
-        assertDamaged(5, () -> store.recordsFrom(5, Bytes.EMPTY, 10));
+        assertCorrupted(5, () -> store.read(5, Space.KEYS, key("a")));
+        assertCorrupted(5, () -> store.recordsFrom(5, Bytes.EMPTY, 10));
         try (SnapshotSource source = store.openSnapshot(5)) {
-            assertDamaged(5, () -> source.next(100));
+            assertCorrupted(5, () -> source.next(100));
         }
     }
 
-    private static void assertDamaged(int partition, ThrowingCallable reading) {
-        assertThatExceptionOfType(DamagedException.class)
+    private static void assertCorrupted(int partition, ThrowingCallable reading) {
+        assertThatExceptionOfType(CorruptionException.class)
                 .isThrownBy(reading)
-                .returns(partition, DamagedException::partition);
+                .returns(partition, CorruptionException::partition);
     }
 
     @Test

@@ -90,10 +90,10 @@ class OldRocksDirectoryTest {
             try (DatabaseStore store = DatabaseStore.open(directory, memory)) {
                 assertThat(store.replicas()).isEqualTo(Map.of(5, meta(3, 1_001, 1)));
                 assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(1, "b"));
-                assertThat(store.read(5, Space.IDEMPOTENCY, key("i"))).contains(expiring(2, "done", 50));
+                assertThat(store.read(5, Space.SYSTEM, key("i"))).contains(expiring(2, "done", 50));
                 assertThat(store.expired(5, 100, 10))
                         .isEqualTo(new Expiries(
-                                List.of(new Due(Space.IDEMPOTENCY, key("i"), 50), new Due(Space.KEYS, key("a"), 100)),
+                                List.of(new Due(Space.SYSTEM, key("i"), 50), new Due(Space.KEYS, key("a"), 100)),
                                 Record.NEVER));
                 install(store, meta(4, 1_002, 0), Map.of());
                 assertThat(StoreSamples.everything(store, 5)).isEmpty();

@@ -73,10 +73,10 @@ class ReplicaStateV2Test {
     private static void noticesDamage(String hex) {
         byte[] whole = bytes(hex).toArray();
         for (int i = 0; i < whole.length; i++) {
-            byte[] damaged = whole.clone();
-            damaged[i] ^= 0x10;
+            byte[] corrupted = whole.clone();
+            corrupted[i] ^= 0x10;
             assertThatExceptionOfType(MalformedException.class)
-                    .isThrownBy(() -> ReplicaStateV3.decode(Bytes.wrap(damaged)));
+                    .isThrownBy(() -> ReplicaStateV3.decode(Bytes.wrap(corrupted)));
         }
         for (int length = 0; length < whole.length; length++) {
             Bytes cut = Bytes.copyOf(whole, 0, length);
@@ -126,7 +126,7 @@ class ReplicaStateV2Test {
 
     @Test
     void expiryKeysMatchTheGoldenBytes() {
-        Due due = new Due(Space.IDEMPOTENCY, Bytes.utf8("key"), 1_700_000_000_000L);
+        Due due = new Due(Space.SYSTEM, Bytes.utf8("key"), 1_700_000_000_000L);
         assertThat(hex(Bytes.wrap(ExpiryKeys.of(5, 17, due))))
                 .isEqualTo("00000005" + "00000011" + "8000018bcfe56800" + "02" + "6b6579");
         assertThat(ExpiryKeys.due(ExpiryKeys.of(5, 17, due))).isEqualTo(due);
@@ -141,8 +141,8 @@ class ReplicaStateV2Test {
         byte[] whole = ExpiryKeys.of(5, 17, new Due(Space.KEYS, Bytes.EMPTY, 1));
         byte[] otherSpace = whole.clone();
         otherSpace[16] = 4;
-        for (byte[] damaged : List.of(otherSpace, Arrays.copyOf(whole, 16))) {
-            assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> ExpiryKeys.due(damaged));
+        for (byte[] corrupted : List.of(otherSpace, Arrays.copyOf(whole, 16))) {
+            assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> ExpiryKeys.due(corrupted));
         }
     }
 

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.DurableFiles;
@@ -110,24 +110,24 @@ class RocksDamageTest {
         }
     }
 
-    private List<Integer> damaged() {
-        List<Integer> damaged = new ArrayList<>();
+    private List<Integer> corrupted() {
+        List<Integer> corrupted = new ArrayList<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
             try {
                 assertThat(content(store, partition).equals(written.get(partition)))
                         .isTrue();
-            } catch (DamagedException damage) {
-                assertThat(damage.partition()).isEqualTo(partition);
-                damaged.add(partition);
+            } catch (CorruptionException corruption) {
+                assertThat(corruption.partition()).isEqualTo(partition);
+                corrupted.add(partition);
             }
         }
-        return damaged;
+        return corrupted;
     }
 
     @Test
     void aFlippedBitDamagesNoOtherReplicas() throws Exception {
         flipABit();
-        assertThat(damaged()).hasSizeBetween(1, 2);
+        assertThat(corrupted()).hasSizeBetween(1, 2);
     }
 
     @Test
@@ -139,14 +139,14 @@ class RocksDamageTest {
                         writeAll(index);
                     }
                 })
-                .withMessageContaining(RocksStore.FILES_ARE_DAMAGED);
+                .withMessageContaining(RocksStore.FILES_ARE_CORRUPTED);
         store.close();
 
         store = RocksStore.open(directory, memory);
         for (int index = MOST_BATCHES; index < MOST_BATCHES + 10; index++) {
             writeAll(index);
         }
-        assertThat(damaged()).hasSizeBetween(1, 2);
+        assertThat(corrupted()).hasSizeBetween(1, 2);
     }
 
     private void writeAll(int index) {
@@ -159,13 +159,13 @@ class RocksDamageTest {
     @Test
     void aRepairedStoreDiscardsTheCorruptFile() throws Exception {
         flipABit();
-        for (int partition : damaged()) {
+        for (int partition : corrupted()) {
             install(store, meta(partition, 1, 20), written.getOrDefault(partition, new TreeMap<>()));
         }
         for (int index = 2; store.maintain(); index++) {
             write(0, index);
         }
-        assertThat(damaged()).isEmpty();
+        assertThat(corrupted()).isEmpty();
         assertThat(store.maintain()).isFalse();
         assertThat(DurableFiles.list(Objects.requireNonNull(directory.getParent())))
                 .containsExactly(directory);
@@ -178,11 +178,11 @@ class RocksDamageTest {
         store.sync();
         long digest = store.digest(0);
         flipABit();
-        assertThat(damaged()).as("the keys are intact").isEmpty();
+        assertThat(corrupted()).as("the keys are intact").isEmpty();
 
-        assertThatExceptionOfType(DamagedException.class)
+        assertThatExceptionOfType(CorruptionException.class)
                 .isThrownBy(() -> store.pagesFrom(5, Bytes.EMPTY, 5_000))
-                .matches(damage -> damage.partition() == 5);
+                .matches(corruption -> corruption.partition() == 5);
         install(store, meta(5, 1, 20), written.getOrDefault(5, new TreeMap<>()));
         for (int step = 0; step <= PARTITIONS; step++) {
             store.maintain();
@@ -215,7 +215,7 @@ class RocksDamageTest {
             done.set(true);
             reader.get();
         }
-        assertThat(damaged()).isEmpty();
+        assertThat(corrupted()).isEmpty();
     }
 
     @Test
@@ -227,6 +227,6 @@ class RocksDamageTest {
             }
         }
         store = RocksStore.open(directory, memory);
-        assertThat(damaged()).hasSize(PARTITIONS);
+        assertThat(corrupted()).hasSize(PARTITIONS);
     }
 }

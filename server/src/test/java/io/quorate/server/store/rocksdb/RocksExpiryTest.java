@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Space;
-import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.port.ReplicaMeta;
@@ -160,7 +160,7 @@ class RocksExpiryTest {
         database.close();
         store = DatabaseStore.open(directory.resolve("store"), memory);
 
-        assertThatExceptionOfType(DamagedException.class).isThrownBy(() -> store.expired(5, 100, 10));
+        assertThatExceptionOfType(CorruptionException.class).isThrownBy(() -> store.expired(5, 100, 10));
     }
 
     @Test

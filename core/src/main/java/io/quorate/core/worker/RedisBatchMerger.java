@@ -2,10 +2,10 @@ package io.quorate.core.worker;
 
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;
@@ -15,13 +15,13 @@ import java.util.Map;
 
 /**
  * Merges the Redis requests that different connections submit for one partition in one event loop iteration. They then
- * share a message, a retry slot and its record, and a lease check.
+ * share a message, a retry session and its record, and a lease check.
  *
  * <p>A connection has one request per partition in flight, so merged requests are concurrent and may run in any order.
- * The leader may stop after any unit. The requests that it has not reached are submitted again.
+ * The leader may stop after any atomic command. The requests that it has not reached are submitted again.
  */
-final class RunMerger {
-    static final int MAX_MERGED_UNITS = 64;
+final class RedisBatchMerger {
+    static final int MAX_MERGED_COMMANDS = 64;
 
     /** A larger request would gain nothing, and delay the others. */
     static final int MAX_REQUEST_BYTES = 4 << 10;
@@ -29,40 +29,41 @@ final class RunMerger {
     /** What merged requests must have in common. */
     private record Kind(int partition, int database, boolean writes, String user) {}
 
-    private record Pending(long requestId, RunRequest request, long deadlineNanos) {}
+    private record Pending(long requestId, RedisBatch request, long deadlineNanos) {}
 
     private static final class Group {
         final List<Pending> requests = new ArrayList<>(4);
-        int units;
+        int atomicCommands;
     }
 
     private final WorkerContext context;
     private final Gateway gateway;
     private final Map<Kind, Group> groups = new LinkedHashMap<>();
 
-    RunMerger(WorkerContext context, Gateway gateway) {
+    RedisBatchMerger(WorkerContext context, Gateway gateway) {
         this.context = context;
         this.gateway = gateway;
     }
 
     /** Submits the request to the gateway, at the latest in the next {@link #flush}. */
-    void add(long requestId, String user, RunRequest request, long deadlineNanos) {
+    void add(long requestId, String user, RedisBatch request, long deadlineNanos) {
         if (request.spansPartitions()
                 || !request.scripts().isEmpty()
                 || request.after().isPresent()
                 || request.bytes() > MAX_REQUEST_BYTES) {
-            gateway.submit(requestId, user, new ClientRequest.Run(request), deadlineNanos);
+            gateway.submit(requestId, user, new ClientRequest.Redis(request), deadlineNanos);
             return;
         }
         Kind kind = new Kind(request.partition(), request.database(), request.writes(), user);
         Group group = groups.computeIfAbsent(kind, _ -> new Group());
-        if (group.units > 0 && group.units + request.units().size() > MAX_MERGED_UNITS) {
+        if (group.atomicCommands > 0
+                && group.atomicCommands + request.atomicCommands().size() > MAX_MERGED_COMMANDS) {
             submit(user, group.requests);
             group = new Group();
             groups.put(kind, group);
         }
         group.requests.add(new Pending(requestId, request, deadlineNanos));
-        group.units += request.units().size();
+        group.atomicCommands += request.atomicCommands().size();
     }
 
     void flush() {
@@ -76,17 +77,17 @@ final class RunMerger {
     private void submit(String user, List<Pending> parts) {
         Pending first = parts.getFirst();
         if (parts.size() == 1) {
-            gateway.submit(first.requestId(), user, new ClientRequest.Run(first.request()), first.deadlineNanos());
+            gateway.submit(first.requestId(), user, new ClientRequest.Redis(first.request()), first.deadlineNanos());
             return;
         }
-        List<Unit> units = new ArrayList<>(parts.size());
+        List<AtomicCommand> atomicCommands = new ArrayList<>(parts.size());
         long deadlineNanos = first.deadlineNanos();
         for (Pending part : parts) {
-            units.addAll(part.request().units());
+            atomicCommands.addAll(part.request().atomicCommands());
             deadlineNanos = Math.min(deadlineNanos, part.deadlineNanos());
         }
-        gateway.submit(first.requestId(), user, first.request().with(units), deadlineNanos, outcome -> {
-            if (outcome instanceof RunOutcome.Done done) {
+        gateway.submit(first.requestId(), user, first.request().with(atomicCommands), deadlineNanos, outcome -> {
+            if (outcome instanceof RedisOutcome.Done done) {
                 distribute(user, parts, done);
             } else {
                 parts.forEach(part -> respond(part, outcome));
@@ -94,15 +95,17 @@ final class RunMerger {
         });
     }
 
-    private void distribute(String user, List<Pending> parts, RunOutcome.Done done) {
+    private void distribute(String user, List<Pending> parts, RedisOutcome.Done done) {
         List<Reply> replies = done.replies();
         int answered = 0;
         for (int from = 0; from < replies.size(); answered++) {
             Pending part = parts.get(answered);
-            int to = Math.min(replies.size(), from + part.request().units().size());
+            int to = Math.min(
+                    replies.size(), from + part.request().atomicCommands().size());
             respond(
                     part,
-                    new RunOutcome.Done(replies.subList(from, to), done.acks(), done.publishedIndex(), done.isRetry()));
+                    new RedisOutcome.Done(
+                            replies.subList(from, to), done.acks(), done.publishedIndex(), done.isRetry()));
             from = to;
         }
         if (answered < parts.size()) {
@@ -110,7 +113,7 @@ final class RunMerger {
         }
     }
 
-    private void respond(Pending part, RunOutcome outcome) {
+    private void respond(Pending part, RedisOutcome outcome) {
         context.emit(new Effect.Respond(part.requestId(), new ClientReply.Executed(outcome)));
     }
 }

@@ -11,16 +11,16 @@ import java.util.Map;
  * @param commands exactly one, unless this is a transaction. A script is always called by its SHA-1
  * @param watched the revisions that a transaction requires, by stored key
  */
-public record Unit(List<Arguments> commands, boolean isTransaction, Map<Bytes, Revision> watched) {
+public record AtomicCommand(List<Arguments> commands, boolean isTransaction, Map<Bytes, Revision> watched) {
 
     /** The maximum number of commands in a transaction. */
     public static final int MAX_COMMANDS = 16_384;
 
-    /** Takes the place of a unit that must not run after all. */
-    public static final Unit EMPTY = new Unit(List.of(), true, Map.of());
+    /** Takes the place of an atomic command that must not run after all. */
+    public static final AtomicCommand EMPTY = new AtomicCommand(List.of(), true, Map.of());
 
-    public static Unit of(Arguments command) {
-        return new Unit(List.of(command), false, Map.of());
+    public static AtomicCommand of(Arguments command) {
+        return new AtomicCommand(List.of(command), false, Map.of());
     }
 
     /** The size of the arguments. */

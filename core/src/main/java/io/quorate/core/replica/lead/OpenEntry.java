@@ -36,7 +36,7 @@ import java.util.function.Consumer;
  * the exception: a Redis command's change replaces an earlier one in the open entry, unless a client may have learned that
  * revision. So the pages of a busy queue are logged once for each entry, not for each command.
  */
-final class Batch {
+final class OpenEntry {
     static final int MAX_CHANGES = 1_024;
 
     static final int MAX_BYTES = 1 << 20;
@@ -49,11 +49,11 @@ final class Batch {
     private List<Change> changes = new ArrayList<>();
     private int bytes;
 
-    /** The positions in the open entry of the changes to keys, pages and slots that later ones may replace. */
+    /** The positions in the open entry of the changes to keys, pages and rows that later ones may replace. */
     private final Map<Bytes, Integer> replaceableKeys = new HashMap<>();
 
     private final Map<Bytes, Integer> replaceablePages = new HashMap<>();
-    private final Map<Bytes, Integer> replaceableSlots = new HashMap<>();
+    private final Map<Bytes, Integer> replaceableRows = new HashMap<>();
     private final Set<Bytes> markers = new HashSet<>();
 
     private Consumer<Change> listener = _ -> {};
@@ -65,7 +65,7 @@ final class Batch {
     private long closedMillis;
     private ClockOffset closedOffset;
 
-    Batch(Replica replica, WorkerContext context, long term) {
+    OpenEntry(Replica replica, WorkerContext context, long term) {
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -87,7 +87,7 @@ final class Batch {
         mayHavePages |= replica.table().hasAppliedPages() || context.redis().storesPages(replica.partition);
     }
 
-    /** Sets the listener for changes. It must not change the batch. */
+    /** Sets the listener for changes. It must not change the entry. */
     void onChange(Consumer<Change> newListener) {
         listener = newListener;
     }
@@ -163,15 +163,15 @@ final class Batch {
     }
 
     /**
-     * Sets a slot of the transaction table. One that is freed and filled again takes a single change.
+     * Sets a row of the transaction table. One that is freed and filled again takes a single change.
      *
      * @param isDecision whether it goes last in any case, so that the entry has its transactions in their serial order
      */
-    void mergeSlot(Bytes id, Bytes content, boolean isDecision) {
+    void mergeRow(Bytes id, Bytes content, boolean isDecision) {
         if (isDecision) {
-            replaceableSlots.remove(id);
+            replaceableRows.remove(id);
         }
-        merge(replaceableSlots, id, new Change.RenewSession(id, record(content)));
+        merge(replaceableRows, id, new Change.PutSystem(id, record(content)));
     }
 
     private Record record(Bytes content) {
@@ -258,7 +258,7 @@ final class Batch {
 
     /** Closes the open entry unless it has room for changes to these keys and to the idempotency record. */
     void makeRoomFor(List<Bytes> wanted, Optional<Bytes> id) {
-        boolean conflicts = id.isPresent() && changes(Space.IDEMPOTENCY, id.get());
+        boolean conflicts = id.isPresent() && changes(Space.SYSTEM, id.get());
         for (Bytes key : wanted) {
             conflicts |= changes(Space.KEYS, key);
         }
@@ -347,7 +347,7 @@ final class Batch {
         changes = new ArrayList<>();
         replaceableKeys.clear();
         replaceablePages.clear();
-        replaceableSlots.clear();
+        replaceableRows.clear();
         bytes = 0;
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Requests of different connections that reach the gateway in one iteration. */
-class RunMergerTest extends RedisScenario {
+class RedisBatchMergerTest extends RedisScenario {
 
     private void submit(String name, String user, int database, String... lines) {
-        var units = Stream.of(lines).map(RedisScenario::unit).toList();
-        var request =
-                new RunRequest(0, 1, database, 1 << 20, true, units, List.of(), Optional.empty(), Optional.empty());
+        var atomicCommands = Stream.of(lines).map(RedisScenario::atomicCommand).toList();
+        var request = new RedisBatch(
+                0, 1, database, 1 << 20, true, atomicCommands, List.of(), Optional.empty(), Optional.empty());
         Now now = cluster.now();
         long id = cluster.requestId(name);
         cluster.worker("w3")
                 .act(core -> core.request(
-                        id, user, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+                        id, user, new ClientRequest.Redis(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
     }
 
     private void inOneIteration(Runnable requests) {
@@ -33,21 +33,21 @@ class RunMergerTest extends RedisScenario {
         cluster.worker("w3").endIteration();
     }
 
-    private RunOutcome outcome(String name) {
+    private RedisOutcome outcome(String name) {
         return ((ClientReply.Executed) cluster.response(name)).outcome();
     }
 
     private String replies(String name) {
-        return text(((RunOutcome.Done) outcome(name)).replies());
+        return text(((RedisOutcome.Done) outcome(name)).replies());
     }
 
     @Test
-    void theyShareOneSlotRecordAndEachGetsItsOwnReplies() {
+    void theyShareOneSessionRecordAndEachGetsItsOwnReplies() {
         inOneIteration(() -> {
             submit("one", "", 0, "INCRBY a 1", "INCRBY b 2");
             submit("two", "", 0, "INCRBY c 3");
         });
-        run("settle", "expect w1 entry 2 put,put,put,renewsession", "expect w1 entry 3 none");
+        run("settle", "expect w1 entry 2 put,put,put,putsystem", "expect w1 entry 3 none");
         assertThat(replies("one")).isEqualTo("1 2");
         assertThat(replies("two")).isEqualTo("3");
     }
@@ -59,7 +59,7 @@ class RunMergerTest extends RedisScenario {
             submit("two", "bob", 0, "INCR b");
             submit("three", "ann", 1, "INCR a");
         });
-        run("settle", "expect w1 entry 2 put,renewsession");
+        run("settle", "expect w1 entry 2 put,putsystem");
         assertThat(replies("three")).isEqualTo("1");
     }
 
@@ -79,7 +79,7 @@ class RunMergerTest extends RedisScenario {
 
     @Test
     void moreThanTheLimitAreAllAppliedOnce() {
-        int count = 2 * RunMerger.MAX_MERGED_UNITS + 1;
+        int count = 2 * RedisBatchMerger.MAX_MERGED_COMMANDS + 1;
         inOneIteration(() -> IntStream.range(0, count).forEach(each -> submit("r" + each, "", 0, "INCR a")));
         run("settle");
         assertThat(IntStream.range(0, count).map(each -> Integer.parseInt(replies("r" + each))))
@@ -94,6 +94,6 @@ class RunMergerTest extends RedisScenario {
             submit("two", "", 0, "INCR b");
         });
         run("wait 31000ms");
-        assertThat(List.of(outcome("one"), outcome("two"))).containsOnly(new RunOutcome.Unknown());
+        assertThat(List.of(outcome("one"), outcome("two"))).containsOnly(new RedisOutcome.Unknown());
     }
 }

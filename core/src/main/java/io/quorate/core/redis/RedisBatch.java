@@ -11,36 +11,36 @@ import java.util.Optional;
  *
  * @param partitions the number of partitions, which only a leader of release 0.3.0 uses
  * @param maxValueBytes the gateway's MAX_VALUE_BYTES
- * @param writes whether a unit may change a key or publish a message
- * @param scripts the scripts that the units call
+ * @param writes whether an atomic command may change a key or publish a message
+ * @param scripts the scripts that the atomic commands call
  * @param after the log entry with the connection's previous message, if it has published one
  * @param attempt set by the gateway if the request {@code writes}
- * @param waiting set by the gateway if the only unit is a blocking command
- * @param spansPartitions whether the only unit has keys in other partitions too
+ * @param waiting set by the gateway if the only atomic command is a blocking command
+ * @param spansPartitions whether the only atomic command has keys in other partitions too
  */
-public record RunRequest(
+public record RedisBatch(
         int partition,
         int partitions,
         int database,
         int maxValueBytes,
         boolean writes,
-        List<Unit> units,
+        List<AtomicCommand> atomicCommands,
         List<Script> scripts,
         Optional<Publication.Predecessor> after,
         Optional<Attempt> attempt,
         Optional<Wait> waiting,
         boolean spansPartitions) {
 
-    public static final int MAX_UNITS = 1_024;
+    public static final int MAX_COMMANDS = 1_024;
 
     /** Creates a request within one partition that is no step of a blocking command. */
-    public RunRequest(
+    public RedisBatch(
             int partition,
             int partitions,
             int database,
             int maxValueBytes,
             boolean writes,
-            List<Unit> units,
+            List<AtomicCommand> atomicCommands,
             List<Script> scripts,
             Optional<Publication.Predecessor> after,
             Optional<Attempt> attempt) {
@@ -50,7 +50,7 @@ public record RunRequest(
                 database,
                 maxValueBytes,
                 writes,
-                units,
+                atomicCommands,
                 scripts,
                 after,
                 attempt,
@@ -61,7 +61,7 @@ public record RunRequest(
     /**
      * One step of a blocking command.
      *
-     * @param requestId identifies the command at its gateway, and is the request ID of a {@link RunOutcome.Woken}
+     * @param requestId identifies the command at its gateway, and is the request ID of a {@link RedisOutcome.Woken}
      * @param ticket its place among the waiters, lowest first; 0 until a leader has assigned one
      */
     public record Wait(Step step, long requestId, long ticket) {
@@ -89,34 +89,35 @@ public record RunRequest(
     public record Script(Bytes sha1, Optional<Bytes> source) {}
 
     /**
-     * Identifies a request, so that it is applied at most once. Like a session slot of NFSv4.1 (RFC 8881, 2.10.6), a slot
-     * carries one request at a time, and the partition stores only the replies to its latest one.
+     * Identifies a request, so that it is applied at most once. Like a session slot of NFSv4.1 (RFC 8881,
+     * 2.10.6), a retry session carries one request at a time, and the partition stores only the replies to its latest
+     * one.
      *
      * @param gateway identifies one incarnation of a worker
-     * @param sequence increases with each request in the slot
+     * @param sequence increases with each request in the retry session
      * @param isRetry whether another attempt of this request may have reached a leader
      */
-    public record Attempt(long gateway, int slot, long sequence, boolean isRetry) {
+    public record Attempt(long gateway, int session, long sequence, boolean isRetry) {
 
         public Attempt retry() {
-            return new Attempt(gateway, slot, sequence, true);
+            return new Attempt(gateway, session, sequence, true);
         }
     }
 
     /** Returns the request as a gateway sends it to a leader. */
-    public RunRequest sentAs(Optional<Attempt> current, boolean withSources) {
+    public RedisBatch sentAs(Optional<Attempt> current, boolean withSources) {
         List<Script> sent = withSources || scripts.isEmpty()
                 ? scripts
                 : scripts.stream()
                         .map(script -> new Script(script.sha1(), Optional.empty()))
                         .toList();
-        return new RunRequest(
+        return new RedisBatch(
                 partition,
                 partitions,
                 database,
                 maxValueBytes,
                 writes,
-                units,
+                atomicCommands,
                 sent,
                 after,
                 current,
@@ -125,15 +126,15 @@ public record RunRequest(
     }
 
     /** Returns the request for a step of its blocking command. */
-    public RunRequest as(Wait wait) {
+    public RedisBatch as(Wait wait) {
         boolean mayWrite = writes && wait.step() == Wait.Step.ATTEMPT;
-        return new RunRequest(
+        return new RedisBatch(
                 partition,
                 partitions,
                 database,
                 maxValueBytes,
                 mayWrite,
-                units,
+                atomicCommands,
                 scripts,
                 after,
                 attempt,
@@ -141,8 +142,8 @@ public record RunRequest(
                 false);
     }
 
-    public RunRequest with(List<Unit> others) {
-        return new RunRequest(
+    public RedisBatch with(List<AtomicCommand> others) {
+        return new RedisBatch(
                 partition,
                 partitions,
                 database,
@@ -156,14 +157,24 @@ public record RunRequest(
                 spansPartitions);
     }
 
-    public RunRequest acrossPartitions() {
-        return new RunRequest(
-                partition, partitions, database, maxValueBytes, writes, units, scripts, after, attempt, waiting, true);
+    public RedisBatch acrossPartitions() {
+        return new RedisBatch(
+                partition,
+                partitions,
+                database,
+                maxValueBytes,
+                writes,
+                atomicCommands,
+                scripts,
+                after,
+                attempt,
+                waiting,
+                true);
     }
 
     /** The first command. */
     public Arguments command() {
-        return units.getFirst().commands().getFirst();
+        return atomicCommands.getFirst().commands().getFirst();
     }
 
     public boolean isRetry() {
@@ -173,8 +184,8 @@ public record RunRequest(
     /** The size of the arguments. */
     public long bytes() {
         long sum = 0;
-        for (Unit unit : units) {
-            sum += unit.bytes();
+        for (AtomicCommand atomicCommand : atomicCommands) {
+            sum += atomicCommand.bytes();
         }
         return sum;
     }

@@ -6,34 +6,34 @@ import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.SlotRecord;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.RetryRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes Redis requests, their outcomes, slot records and the notification setting, from feature level 4. This is on the hot path, so it is written
+ * Encodes Redis requests, their outcomes, retry records and the notification setting, from feature level 4. This is on the hot path, so it is written
  * by hand.
  *
  * <pre>
- * request = partitions database maxValueBytes flags:u8 count unit... count script... after? attempt? wait?
- * unit    = isTransaction:flag (command | count command... count (key revision)...)
+ * request = partitions database maxValueBytes flags:u8 count atomicCommand... count script... after? attempt? wait?
+ * atomicCommand    = isTransaction:flag (command | count command... count (key revision)...)
  * command = count bytes...
  * script  = sha1:bytes source:bytes?
  * after   = partition index
- * attempt = gateway:fixed64 slot sequence isRetry:flag
+ * attempt = gateway:fixed64 session sequence isRetry:flag
  * wait    = step:u8 requestId ticket
  * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
  *         | BLOCKED ticket command isRetry:flag | WOKEN
- * slot    = version:u8 sequence isLast:flag hasPublished:flag count reply...
+ * session    = version:u8 sequence isLast:flag hasPublished:flag count reply...
  * events  = version:u8 flags:text changeVersion
  * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
  * </pre>
@@ -41,7 +41,7 @@ import java.util.Optional;
  * <p>An optional field is preceded by a flag. The type of a reply is its first byte in RESP3, or {@code 0} for a null
  * array.
  */
-public final class RunCodecV1 {
+public final class RedisCodecV1 {
 
     private static final int VERSION = 1;
     private static final int WRITES = 1;
@@ -53,17 +53,17 @@ public final class RunCodecV1 {
     private static final int SCRIPT_MISSING = 4;
     private static final int BLOCKED = 5;
     private static final int WOKEN = 6;
-    private static final List<RunRequest.Wait.Step> STEPS = List.of(RunRequest.Wait.Step.values());
+    private static final List<RedisBatch.Wait.Step> STEPS = List.of(RedisBatch.Wait.Step.values());
     private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
 
-    private RunCodecV1() {}
+    private RedisCodecV1() {}
 
-    static void writeRequest(ByteWriter writer, RunRequest request) {
+    static void writeRequest(ByteWriter writer, RedisBatch request) {
         writer.nonNegative(request.partitions());
         writer.nonNegative(request.database());
         writer.nonNegative(request.maxValueBytes());
         writer.u8((request.writes() ? WRITES : 0) | (request.spansPartitions() ? SPANS_PARTITIONS : 0));
-        writer.list(request.units(), RunRequest.MAX_UNITS, RunCodecV1::writeUnit);
+        writer.list(request.atomicCommands(), RedisBatch.MAX_COMMANDS, RedisCodecV1::writeAtomicCommand);
         writer.list(request.scripts(), MAX, (_, script) -> {
             writer.bytes(script.sha1(), MAX);
             writer.flag(script.source().isPresent());
@@ -73,7 +73,7 @@ public final class RunCodecV1 {
         writer.flag(request.attempt().isPresent());
         request.attempt().ifPresent(attempt -> {
             writer.fixed64(attempt.gateway());
-            writer.nonNegative(attempt.slot());
+            writer.nonNegative(attempt.session());
             writer.nonNegative(attempt.sequence());
             writer.flag(attempt.isRetry());
         });
@@ -86,72 +86,74 @@ public final class RunCodecV1 {
     }
 
     /** The partition is part of the enclosing forwarded request. */
-    static RunRequest readRequest(ByteReader reader, int partition) {
+    static RedisBatch readRequest(ByteReader reader, int partition) {
         int partitions = reader.nonNegativeInt();
         int database = reader.nonNegativeInt();
         int maxValueBytes = reader.nonNegativeInt();
         int flags = reader.u8();
         boolean spans = (flags & SPANS_PARTITIONS) != 0;
-        List<Unit> units = reader.list(RunRequest.MAX_UNITS, 1, RunCodecV1::readUnit);
+        List<AtomicCommand> atomicCommands = reader.list(RedisBatch.MAX_COMMANDS, 1, RedisCodecV1::readAtomicCommand);
         if (!Partitioning.isValid(partitions)
                 || database >= Databases.COUNT
-                || units.isEmpty()
+                || atomicCommands.isEmpty()
                 || flags > (WRITES | SPANS_PARTITIONS)
-                || (spans && (units.size() > 1 || database > 0))) {
+                || (spans && (atomicCommands.size() > 1 || database > 0))) {
             throw reader.malformed("invalid Redis request");
         }
-        return new RunRequest(
+        return new RedisBatch(
                 partition,
                 partitions,
                 database,
                 maxValueBytes,
                 (flags & WRITES) != 0,
-                units,
+                atomicCommands,
                 reader.list(
                         MAX,
                         1,
-                        _ -> new RunRequest.Script(
+                        _ -> new RedisBatch.Script(
                                 reader.bytes(MAX), reader.flag() ? Optional.of(reader.bytes(MAX)) : Optional.empty())),
                 readPredecessor(reader),
                 reader.flag()
-                        ? Optional.of(new RunRequest.Attempt(
+                        ? Optional.of(new RedisBatch.Attempt(
                                 reader.fixed64(), reader.nonNegativeInt(), reader.nonNegative(), reader.flag()))
                         : Optional.empty(),
-                reader.flag() ? Optional.of(readWait(reader, units)) : Optional.empty(),
+                reader.flag() ? Optional.of(readWait(reader, atomicCommands)) : Optional.empty(),
                 spans);
     }
 
-    private static RunRequest.Wait readWait(ByteReader reader, List<Unit> units) {
+    private static RedisBatch.Wait readWait(ByteReader reader, List<AtomicCommand> atomicCommands) {
         int step = reader.u8();
-        if (step >= STEPS.size() || units.size() > 1 || units.getFirst().isTransaction()) {
+        if (step >= STEPS.size()
+                || atomicCommands.size() > 1
+                || atomicCommands.getFirst().isTransaction()) {
             throw reader.malformed("invalid blocking command");
         }
-        return new RunRequest.Wait(STEPS.get(step), reader.nonNegative(), reader.nonNegative());
+        return new RedisBatch.Wait(STEPS.get(step), reader.nonNegative(), reader.nonNegative());
     }
 
-    private static void writeUnit(ByteWriter writer, Unit unit) {
-        writer.flag(unit.isTransaction());
-        if (!unit.isTransaction()) {
-            writeCommand(writer, unit.commands().getFirst());
+    private static void writeAtomicCommand(ByteWriter writer, AtomicCommand atomicCommand) {
+        writer.flag(atomicCommand.isTransaction());
+        if (!atomicCommand.isTransaction()) {
+            writeCommand(writer, atomicCommand.commands().getFirst());
             return;
         }
-        writer.list(unit.commands(), Unit.MAX_COMMANDS, RunCodecV1::writeCommand);
-        writer.list(unit.watched().entrySet(), Budget.MAX_KEYS, (_, watched) -> {
+        writer.list(atomicCommand.commands(), AtomicCommand.MAX_COMMANDS, RedisCodecV1::writeCommand);
+        writer.list(atomicCommand.watched().entrySet(), Budget.MAX_KEYS, (_, watched) -> {
             KeyCodecV1.write(writer, watched.getKey());
             OutcomeCodecV1.writeRevision(writer, watched.getValue());
         });
     }
 
-    private static Unit readUnit(ByteReader reader) {
+    private static AtomicCommand readAtomicCommand(ByteReader reader) {
         if (!reader.flag()) {
-            return Unit.of(readCommand(reader));
+            return AtomicCommand.of(readCommand(reader));
         }
-        List<Arguments> commands = reader.list(Unit.MAX_COMMANDS, 1, RunCodecV1::readCommand);
+        List<Arguments> commands = reader.list(AtomicCommand.MAX_COMMANDS, 1, RedisCodecV1::readCommand);
         Map<Bytes, Revision> watched = new LinkedHashMap<>();
         for (int left = reader.count(Budget.MAX_KEYS, 1); left > 0; left--) {
             watched.put(KeyCodecV1.read(reader), OutcomeCodecV1.readRevision(reader));
         }
-        return new Unit(commands, true, watched);
+        return new AtomicCommand(commands, true, watched);
     }
 
     private static void writeCommand(ByteWriter writer, Arguments command) {
@@ -191,64 +193,65 @@ public final class RunCodecV1 {
                 : Optional.empty();
     }
 
-    static void writeOutcome(ByteWriter writer, RunOutcome outcome) {
+    static void writeOutcome(ByteWriter writer, RedisOutcome outcome) {
         switch (outcome) {
-            case RunOutcome.Done done -> {
+            case RedisOutcome.Done done -> {
                 writer.u8(DONE);
-                writer.list(done.replies(), MAX, RunCodecV1::writeReply);
+                writer.list(done.replies(), MAX, RedisCodecV1::writeReply);
                 writer.nonNegative(done.acks());
                 writer.nonNegative(done.publishedIndex());
                 writer.flag(done.isRetry());
             }
-            case RunOutcome.NotServed(Problem problem, String detail) -> {
+            case RedisOutcome.NotServed(Problem problem, String detail) -> {
                 writer.u8(NOT_SERVED);
                 OutcomeCodecV1.writeProblem(writer, problem);
                 writer.text(detail, WireLimits.MAX_TEXT_BYTES);
             }
-            case RunOutcome.Unknown _ -> writer.u8(UNKNOWN);
-            case RunOutcome.ScriptMissing _ -> writer.u8(SCRIPT_MISSING);
-            case RunOutcome.Blocked blocked -> {
+            case RedisOutcome.Unknown _ -> writer.u8(UNKNOWN);
+            case RedisOutcome.ScriptMissing _ -> writer.u8(SCRIPT_MISSING);
+            case RedisOutcome.Blocked blocked -> {
                 writer.u8(BLOCKED);
                 writer.nonNegative(blocked.ticket());
                 writeCommand(writer, blocked.command());
                 writer.flag(blocked.isRetry());
             }
-            case RunOutcome.Woken _ -> writer.u8(WOKEN);
+            case RedisOutcome.Woken _ -> writer.u8(WOKEN);
         }
     }
 
-    static RunOutcome readOutcome(ByteReader reader) {
+    static RedisOutcome readOutcome(ByteReader reader) {
         int kind = reader.u8();
         return switch (kind) {
             case DONE ->
-                new RunOutcome.Done(
+                new RedisOutcome.Done(
                         readReplies(reader, 0), reader.nonNegativeInt(), reader.nonNegative(), reader.flag());
             case NOT_SERVED ->
-                new RunOutcome.NotServed(OutcomeCodecV1.readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
-            case UNKNOWN -> new RunOutcome.Unknown();
-            case SCRIPT_MISSING -> new RunOutcome.ScriptMissing();
-            case BLOCKED -> new RunOutcome.Blocked(reader.nonNegative(), readCommand(reader), reader.flag());
-            case WOKEN -> new RunOutcome.Woken();
+                new RedisOutcome.NotServed(OutcomeCodecV1.readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
+            case UNKNOWN -> new RedisOutcome.Unknown();
+            case SCRIPT_MISSING -> new RedisOutcome.ScriptMissing();
+            case BLOCKED -> new RedisOutcome.Blocked(reader.nonNegative(), readCommand(reader), reader.flag());
+            case WOKEN -> new RedisOutcome.Woken();
             default -> throw reader.unknown("Redis outcome kind", kind);
         };
     }
 
-    public static Bytes encode(SlotRecord slot) {
+    public static Bytes encode(RetryRecord session) {
         ByteWriter writer = new ByteWriter(Reply.HEADER_BYTES * 2, MAX);
         writer.u8(VERSION);
-        writer.nonNegative(slot.sequence());
-        writer.flag(slot.isLast());
-        writer.flag(slot.hasPublished());
-        writer.list(slot.replies(), MAX, RunCodecV1::writeReply);
+        writer.nonNegative(session.sequence());
+        writer.flag(session.isLast());
+        writer.flag(session.hasPublished());
+        writer.list(session.replies(), MAX, RedisCodecV1::writeReply);
         return writer.finish();
     }
 
-    public static SlotRecord decodeSlot(Bytes encoded) {
+    public static RetryRecord decodeRetryRecord(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
         reader.version("a slot record", VERSION);
-        SlotRecord slot = new SlotRecord(reader.nonNegative(), reader.flag(), reader.flag(), readReplies(reader, 0));
+        RetryRecord session =
+                new RetryRecord(reader.nonNegative(), reader.flag(), reader.flag(), readReplies(reader, 0));
         reader.end();
-        return slot;
+        return session;
     }
 
     public static Bytes encode(KeyspaceEvents events) {
@@ -279,9 +282,9 @@ public final class RunCodecV1 {
             case Reply.Bool(boolean value) -> typed(writer, '#').flag(value);
             case Reply.Null _ -> writer.u8('_');
             case Reply.NullArray _ -> writer.u8('0');
-            case Reply.Array(var items) -> typed(writer, '*').list(items, MAX, RunCodecV1::writeReply);
-            case Reply.SetReply(var items) -> typed(writer, '~').list(items, MAX, RunCodecV1::writeReply);
-            case Reply.Push(var items) -> typed(writer, '>').list(items, MAX, RunCodecV1::writeReply);
+            case Reply.Array(var items) -> typed(writer, '*').list(items, MAX, RedisCodecV1::writeReply);
+            case Reply.SetReply(var items) -> typed(writer, '~').list(items, MAX, RedisCodecV1::writeReply);
+            case Reply.Push(var items) -> typed(writer, '>').list(items, MAX, RedisCodecV1::writeReply);
             case Reply.MapReply(var items) -> writePairs(typed(writer, '%'), items);
             case Reply.PairArray(var items) -> writePairs(typed(writer, 't'), items);
             case Reply.NestedMap(var items) -> writePairs(typed(writer, 'g'), items);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class BatchTest {
+final class OpenEntryTest {
     private static final class NoResponder implements Responder {
         @Override
         public void respond(Origin origin, ClientReply response) {}
@@ -31,11 +31,11 @@ final class BatchTest {
     private final WorkerContext context = Entries.context();
     private final Replica replica =
             new ReplicaRoles(RecoveredReplica.empty(0, 0, 1), context, new NoResponder()).replica();
-    private final Batch batch = new Batch(replica, context, 1);
+    private final OpenEntry openEntry = new OpenEntry(replica, context, 1);
 
     private void add(String key, Change change) {
-        batch.makeRoomFor(List.of(key(key)), Optional.empty());
-        batch.add(change);
+        openEntry.makeRoomFor(List.of(key(key)), Optional.empty());
+        openEntry.add(change);
     }
 
     private List<Entry> log() {
@@ -46,9 +46,9 @@ final class BatchTest {
     void changesOfDifferentKeysAreOneEntry() {
         add("a", put("a", "1"));
         add("b", delete("b"));
-        assertThat(batch.index()).isEqualTo(1);
+        assertThat(openEntry.index()).isEqualTo(1);
         assertThat(log()).isEmpty();
-        batch.close();
+        openEntry.close();
         assertThat(log()).hasSize(1);
         assertThat(log().getFirst().changes()).containsExactly(put("a", "1"), delete("b"));
     }
@@ -58,8 +58,8 @@ final class BatchTest {
         add("a", put("a", "1"));
         add("b", put("b", "1"));
         add("a", delete("a"));
-        assertThat(batch.index()).isEqualTo(2);
-        batch.close();
+        assertThat(openEntry.index()).isEqualTo(2);
+        openEntry.close();
         assertThat(log()).hasSize(2);
         assertThat(log().getLast().changes()).containsExactly(delete("a"));
         assertThat(log().getLast().previousTerm()).isEqualTo(1);
@@ -67,27 +67,27 @@ final class BatchTest {
 
     @Test
     void anEntryHasNoMoreChangesThanItsLimit() {
-        for (int i = 0; i <= Batch.MAX_CHANGES; i++) {
+        for (int i = 0; i <= OpenEntry.MAX_CHANGES; i++) {
             add("k" + i, put("k" + i, "1"));
         }
-        batch.close();
-        assertThat(log()).extracting(entry -> entry.changes().size()).containsExactly(Batch.MAX_CHANGES - 1, 2);
+        openEntry.close();
+        assertThat(log()).extracting(entry -> entry.changes().size()).containsExactly(OpenEntry.MAX_CHANGES - 1, 2);
     }
 
     @Test
     void anEntryIsClosedWhenItIsLarge() {
-        String large = "x".repeat(Batch.MAX_BYTES);
+        String large = "x".repeat(OpenEntry.MAX_BYTES);
         add("a", put("a", large));
         add("b", put("b", large));
-        batch.close();
+        openEntry.close();
         assertThat(log()).hasSize(2);
     }
 
     @Test
     void anEmptyBatchAppendsNoEntry() {
-        batch.close();
+        openEntry.close();
         assertThat(log()).isEmpty();
-        assertThat(batch.lastAssignedIndex()).isZero();
+        assertThat(openEntry.lastAssignedIndex()).isZero();
         assertThat(context.drain()).isEmpty();
     }
 }

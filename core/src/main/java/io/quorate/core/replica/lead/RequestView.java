@@ -31,27 +31,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition as one request reads it: the uncommitted tail, then the memtables, then the store.
  *
- * <p>A record that the store cannot supply at once is a <em>miss</em>, and reads as absent. The unit runs on, only to find
- * its other misses. Its result is discarded, the misses are loaded together, and it runs again. Loaded records stay valid
- * as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that load has completed. A page
- * of keys is always a miss at first; one is loaded in each round.
+ * <p>A record that the store cannot supply at once is a <em>miss</em>, and reads as absent. The atomic command runs on,
+ * only to find its other misses. Its result is discarded, the misses are loaded together, and it runs again. Loaded
+ * records stay valid as in {@link PendingLoads}: whatever changes after a load was issued remains in memory until that
+ * load has completed. A page of keys is always a miss at first; one is loaded in each round.
  */
-final class RunView implements PartitionView {
+final class RequestView implements PartitionView {
 
     private static final Value OMITTED = Value.raw(Bytes.EMPTY, "");
 
-    /** Shorter strings take at most half of a unit's budget. */
+    /** Shorter strings take at most half of an atomic command's budget. */
     private static final long MIN_OMITTED_BYTES = Budget.MAX_READ_BYTES / Budget.MAX_KEYS / 2;
 
     /** The concurrent loads of one request. */
     private static final int MAX_LOADS = 64;
 
-    /** @param isWhole false if the string was omitted, so that a later unit may have to read it again */
+    /** @param isWhole false if the string was omitted, so that a later atomic command may have to read it again */
     private record Loaded(Optional<Record> record, boolean isWhole) {}
 
     private final Replica replica;
     private final WorkerContext context;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final PendingLoads loads;
     private final Map<StoreKey, Loaded> stored = new LinkedHashMap<>();
     private final Set<StoreKey> misses = new LinkedHashSet<>();
@@ -69,10 +69,10 @@ final class RunView implements PartitionView {
     private long loadedBytes;
     private boolean hasFailed;
 
-    RunView(LeaderContext leader) {
+    RequestView(LeaderContext leader) {
         this.replica = leader.replica();
         this.context = leader.worker();
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.loads = leader.loads();
     }
 
@@ -131,17 +131,17 @@ final class RunView implements PartitionView {
     @Override
     public boolean isMarked(int database) {
         Bytes key = Databases.prefix(database);
-        return batch.markers().contains(key)
+        return openEntry.markers().contains(key)
                 || (read(Space.KEYS, key)
                                 .filter(record -> record.expiresMillis() == Record.NEVER)
                                 .filter(record -> Databases.isMarker(key, record.value()))
                                 .isPresent()
-                        && batch.markers().add(key));
+                        && openEntry.markers().add(key));
     }
 
     @Override
     public Bytes newCollectionId(Bytes databasePrefix) {
-        return remote.newId(batch.newCollectionId(databasePrefix));
+        return remote.newId(openEntry.newCollectionId(databasePrefix));
     }
 
     @Override
@@ -154,17 +154,19 @@ final class RunView implements PartitionView {
 
     /** Returns the value that a write would replace, if it may own pages. */
     Optional<Value> replaced(Bytes key) {
-        return batch.mayHavePages() || remote.has(key) ? read(Space.KEYS, key).map(Record::value) : Optional.empty();
+        return openEntry.mayHavePages() || remote.has(key)
+                ? read(Space.KEYS, key).map(Record::value)
+                : Optional.empty();
     }
 
     @Override
     public Optional<Record> unexpired(Bytes key) {
         if (remote.has(key)) {
-            return remote.unexpired(key).map(remote.evaluation(key, batch.evaluation())::toWallTime);
+            return remote.unexpired(key).map(remote.evaluation(key, openEntry.evaluation())::toWallTime);
         }
         return read(Space.KEYS, key)
                 .filter(record -> !hasExpired(record.expiresMillis()))
-                .map(batch.evaluation()::toWallTime);
+                .map(openEntry.evaluation()::toWallTime);
     }
 
     /** Whether a client key has expired, but is not removed yet. */
@@ -174,12 +176,12 @@ final class RunView implements PartitionView {
 
     /** Whether a time in this partition has passed. */
     boolean hasExpired(long expiresMillis) {
-        if (expiresMillis > batch.logTimeMillis()) {
+        if (expiresMillis > openEntry.logTimeMillis()) {
             return false;
         }
         if (expiresMillis > replica.table().logTimeMillis()) {
             // Log time must reach the expiry before a client sees it, or a later leader could return the key again.
-            requiredIndex = batch.advanceTimeTo(expiresMillis);
+            requiredIndex = openEntry.advanceTimeTo(expiresMillis);
         }
         return true;
     }
@@ -189,11 +191,11 @@ final class RunView implements PartitionView {
         var request = new ScanRequest(replica.partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
         hasListed = true;
         ScannedKeys keys = pages.get(request);
-        if (keys == null || !keys.catchUp(replica.log(), batch.openChanges())) {
+        if (keys == null || !keys.catchUp(replica.log(), openEntry.openChanges())) {
             missedPage = missedPage == null ? request : missedPage;
             return Keyspace.Page.EMPTY;
         }
-        requiredIndex = batch.lastAssignedIndex();
+        requiredIndex = openEntry.lastAssignedIndex();
         return keys.unexpired(this::hasExpired);
     }
 
@@ -202,10 +204,10 @@ final class RunView implements PartitionView {
         if (space == Space.KEYS && (remote.has(key) || isUnknown(key))) {
             return remote.has(key) ? remote.stored(key) : Optional.empty();
         }
-        if (requiredIndex != batch.lastAssignedIndex() && batch.isUncommitted(space, key)) {
-            requiredIndex = batch.lastAssignedIndex();
+        if (requiredIndex != openEntry.lastAssignedIndex() && openEntry.isUncommitted(space, key)) {
+            requiredIndex = openEntry.lastAssignedIndex();
         }
-        return switch (batch.lookup(space, key)) {
+        return switch (openEntry.lookup(space, key)) {
             case Lookup.Found(Record record) -> Optional.of(needed(space, key, record));
             case Lookup.Absent _ -> Optional.empty();
             case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key));
@@ -237,12 +239,12 @@ final class RunView implements PartitionView {
         return new Loaded(kept, kept.equals(record));
     }
 
-    /** Adds a key that a later unit declares to the next load, unless it is in memory. */
+    /** Adds a key that a later atomic command declares to the next load, unless it is in memory. */
     void prefetch(Bytes key) {
         StoreKey at = new StoreKey(Space.KEYS, key);
         if (misses.size() < Budget.MAX_KEYS
                 && !stored.containsKey(at)
-                && batch.lookup(Space.KEYS, key) instanceof Lookup.NotInMemory) {
+                && openEntry.lookup(Space.KEYS, key) instanceof Lookup.NotInMemory) {
             misses.add(at);
         }
     }
@@ -265,14 +267,14 @@ final class RunView implements PartitionView {
     }
 
     /**
-     * Loads the misses, at most {@link #MAX_LOADS} at a time and until they fill the budget of a unit.
+     * Loads the misses, at most {@link #MAX_LOADS} at a time and until they fill the budget of an atomic command.
      *
      * @param onFailed called instead if a record is unreadable or the replica is dropped
      */
     void load(Runnable onLoaded, Runnable onFailed) {
         usedSeeds = 0;
         // These may have changed since they were loaded, and that change could now be flushed and evicted.
-        stored.replaceAll((at, record) -> switch (batch.lookup(at.space(), at.key())) {
+        stored.replaceAll((at, record) -> switch (openEntry.lookup(at.space(), at.key())) {
             case Lookup.Found(Record newer) -> loaded(at, Optional.of(newer));
             case Lookup.Absent _ -> loaded(at, Optional.empty());
             case Lookup.NotInMemory _ -> record;
@@ -315,7 +317,7 @@ final class RunView implements PartitionView {
             return;
         }
         // A key that has changed meanwhile must not be loaded: its flush would not wait for that load.
-        misses.removeIf(at -> !(batch.lookup(at.space(), at.key()) instanceof Lookup.NotInMemory));
+        misses.removeIf(at -> !(openEntry.lookup(at.space(), at.key()) instanceof Lookup.NotInMemory));
         if (hasFailed) {
             onFailed.run();
         } else if (hasMisses() && loadedBytes <= Budget.MAX_READ_BYTES) {

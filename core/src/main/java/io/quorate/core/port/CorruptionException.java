@@ -4,11 +4,11 @@ package io.quorate.core.port;
  * Part of a replica's stored state is unreadable. Corrupt data is never treated as absent: it is not served until a
  * snapshot from the leader has replaced it.
  */
-public final class DamagedException extends RuntimeException {
+public final class CorruptionException extends RuntimeException {
     private final int partition;
 
     /** @param detail what is unreadable and why */
-    public DamagedException(int partition, String detail, Throwable cause) {
+    public CorruptionException(int partition, String detail, Throwable cause) {
         super(detail, cause);
         this.partition = partition;
     }

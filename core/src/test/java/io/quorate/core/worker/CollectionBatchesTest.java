@@ -11,9 +11,9 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Who owns the pages of collections, and when changes to a collection share a log entry. */
-class CollectionRunsTest extends RedisScenario {
+class CollectionBatchesTest extends RedisScenario {
 
     private static final Bytes KEY = Bytes.utf8("q");
     private static final String ELEMENTS =
@@ -140,8 +140,8 @@ class CollectionRunsTest extends RedisScenario {
         call(0, "RPUSH q b", "WATCH q", "RPUSH q c");
         send(
                 0,
-                List.of(new Unit(
-                        unit("LLEN q").commands(),
+                List.of(new AtomicCommand(
+                        atomicCommand("LLEN q").commands(),
                         true,
                         Map.of(KEY, revision(done().replies().get(1))))));
         run("settle");

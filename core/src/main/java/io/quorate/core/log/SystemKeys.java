@@ -9,14 +9,14 @@ import io.quorate.api.WriteName;
 import java.nio.ByteBuffer;
 
 /**
- * The keys of {@link Space#IDEMPOTENCY}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
- * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a slot record, from
- * feature level 4: {@code 'G'}, the gateway in eight bytes, and the slot and the first unit in four each. The ID of a
- * transaction's record is {@code 'T'} and its slot in four bytes.
+ * The keys of {@link Space#SYSTEM}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
+ * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a retry record, from
+ * feature level 4: {@code 'G'}, the gateway in eight bytes, and the retry session and the first atomic command in four
+ * each. The ID of a transaction's record is {@code 'T'} and its row in four bytes.
  */
-public final class IdempotencyIds {
+public final class SystemKeys {
     private static final byte SESSION = 'S';
-    private static final byte SLOT = 'G';
+    private static final byte RETRY = 'G';
     private static final byte TRANSACTION = 'T';
     private static final int TRANSACTION_BYTES = 1 + Integer.BYTES;
 
@@ -27,7 +27,7 @@ public final class IdempotencyIds {
     /** The ID of the setting for keyspace notifications, from feature level 4. */
     public static final Bytes NOTIFICATIONS = Bytes.utf8("notify-keyspace-e");
 
-    private IdempotencyIds() {}
+    private SystemKeys() {}
 
     /** Returns the ID under which the outcome of the write is stored. */
     public static Bytes of(WriteName writeId) {
@@ -50,20 +50,20 @@ public final class IdempotencyIds {
         return id.length() == SESSION_BYTES && id.at(0) == SESSION;
     }
 
-    public static Bytes ofSlot(long gateway, int slot, int firstUnit) {
+    public static Bytes ofRetry(long gateway, int session, int firstCommand) {
         return Bytes.wrap(ByteBuffer.allocate(MAX_BYTES)
-                .put(SLOT)
+                .put(RETRY)
                 .putLong(gateway)
-                .putInt(slot)
-                .putInt(firstUnit)
+                .putInt(session)
+                .putInt(firstCommand)
                 .array());
     }
 
     /** Returns the ID of an intent or a decision, from feature level 4. */
-    public static Bytes ofTransaction(int slot) {
+    public static Bytes ofTransaction(int row) {
         return Bytes.wrap(ByteBuffer.allocate(TRANSACTION_BYTES)
                 .put(TRANSACTION)
-                .putInt(slot)
+                .putInt(row)
                 .array());
     }
 
@@ -71,26 +71,26 @@ public final class IdempotencyIds {
         return id.length() == TRANSACTION_BYTES && id.at(0) == TRANSACTION;
     }
 
-    public static int transactionSlot(Bytes id) {
+    public static int transactionRow(Bytes id) {
         return id.at(1) << 24 | (id.at(2) & 0xFF) << 16 | (id.at(3) & 0xFF) << 8 | (id.at(4) & 0xFF);
     }
 
-    public static boolean isSlotId(Bytes id) {
-        return id.length() == MAX_BYTES && id.at(0) == SLOT;
+    public static boolean isRetryId(Bytes id) {
+        return id.length() == MAX_BYTES && id.at(0) == RETRY;
     }
 
     /**
-     * Whether the record counts toward a partition's limit of idempotency keys and sessions. Slot records do not: their
+     * Whether the record counts toward a partition's limit of idempotency keys and sessions. Retry records do not: their
      * number is limited by the gateways, and Redis clients must not exhaust the limit for other clients.
      */
     public static boolean isCounted(Space space, Bytes id) {
-        return space == Space.IDEMPOTENCY && !isSlotId(id) && !isTransactionId(id);
+        return space == Space.SYSTEM && !isRetryId(id) && !isTransactionId(id);
     }
 
     public static boolean isValid(Bytes id) {
         return id.length() == IdempotencyKey.ID_BYTES
                 || isSessionId(id)
-                || isSlotId(id)
+                || isRetryId(id)
                 || isTransactionId(id)
                 || id.equals(NOTIFICATIONS);
     }

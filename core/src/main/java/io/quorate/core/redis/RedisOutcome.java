@@ -3,43 +3,43 @@ package io.quorate.core.redis;
 import io.quorate.api.Problem;
 import java.util.List;
 
-/** The outcome of a {@link RunRequest}. */
-public sealed interface RunOutcome {
+/** The outcome of a {@link RedisBatch}. */
+public sealed interface RedisOutcome {
 
     /**
-     * The first units have run, and their changes are committed. The others have not run and never will.
+     * The first atomic commands have run, and their changes are committed. The others have not run and never will.
      *
-     * @param replies one for each of those units, at least one
+     * @param replies one for each of those atomic commands, at least one
      * @param acks the replicas known to have the changes on disk, including the leader; 0 if there are no changes
-     * @param publishedIndex the last log entry in which the units published a message; 0 if there is none
+     * @param publishedIndex the last log entry in which the atomic commands published a message; 0 if there is none
      * @param isRetry as in the attempt that produced this outcome
      * @param waitedNanos how long a blocking command has waited; set by the gateway
      */
     record Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry, long waitedNanos)
-            implements RunOutcome {
+            implements RedisOutcome {
         public Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry) {
             this(replies, acks, publishedIndex, isRetry, 0);
         }
     }
 
-    /** No unit has changed anything. */
-    record NotServed(Problem problem, String detail) implements RunOutcome {}
+    /** No atomic command has changed anything. */
+    record NotServed(Problem problem, String detail) implements RedisOutcome {}
 
-    /** Any number of the first units may have been applied. */
-    record Unknown() implements RunOutcome {}
+    /** Any number of the first atomic commands may have been applied. */
+    record Unknown() implements RedisOutcome {}
 
     /** Leader → gateway: nothing has run, because the leader needs the source of a script. */
-    record ScriptMissing() implements RunOutcome {}
+    record ScriptMissing() implements RedisOutcome {}
 
     /**
      * Leader → gateway: this step of a blocking command has consumed no element.
      *
-     * @param ticket see {@link RunRequest.Wait}
+     * @param ticket see {@link RedisBatch.Wait}
      * @param command the command for the following steps, without the {@code $} of XREAD
      * @param isRetry as in the attempt that produced this outcome
      */
-    record Blocked(long ticket, Arguments command, boolean isRetry) implements RunOutcome {}
+    record Blocked(long ticket, Arguments command, boolean isRetry) implements RedisOutcome {}
 
     /** Leader → gateway, at any time: a blocking command should be attempted again. */
-    record Woken() implements RunOutcome {}
+    record Woken() implements RedisOutcome {}
 }

@@ -11,8 +11,8 @@ import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.evaluation.AtomicEvaluation;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * blind write is appended without a read, unless the partition has pages of collections, which it might have to drop, or
  * earlier writes are waiting for its key.
  */
-final class Writes {
+final class WriteEvaluator {
     /** One write at this leader. */
     final class Attempt extends PipelineRequest {
         private final WriteRequest request;
@@ -88,13 +88,13 @@ final class Writes {
         /** Ends with an outcome that follows from the log. */
         Next replay(Outcome recorded) {
             outcome = recorded;
-            return new Next.Commit(batch.lastAssignedIndex());
+            return new Next.Commit(openEntry.lastAssignedIndex());
         }
 
         /** Ends with an outcome that a later write could change, such as a failed condition. */
         Next confirm(Outcome found) {
             outcome = found;
-            return new Next.Confirm(batch.lastAssignedIndex());
+            return new Next.Confirm(openEntry.lastAssignedIndex());
         }
 
         @Override
@@ -127,15 +127,15 @@ final class Writes {
 
     private final LeaderContext leader;
     private final Rules rules;
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final WriteResponder responder;
     private final WriteLimits limits;
     private final Deduplicator deduplicator;
 
-    Writes(LeaderContext leader, WriteLimits limits, WriteResponder responder) {
+    WriteEvaluator(LeaderContext leader, WriteLimits limits, WriteResponder responder) {
         this.leader = leader;
         this.rules = leader.worker().rules;
-        this.batch = leader.batch();
+        this.openEntry = leader.openEntry();
         this.responder = responder;
         this.limits = limits;
         this.deduplicator = new Deduplicator(leader);
@@ -169,10 +169,11 @@ final class Writes {
         if (isBlocked(Claim.toClear())) {
             return new Next.AwaitLocks(Claim.toClear());
         }
-        batch.close();
-        batch.add(new Change.Clear());
-        Next next = attempt.logged(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
-        batch.close();
+        openEntry.close();
+        openEntry.add(new Change.Clear());
+        Next next =
+                attempt.logged(PendingWrite.evaluated(attempt.origin, openEntry.revision(), false, Optional.empty()));
+        openEntry.close();
         return next;
     }
 
@@ -187,7 +188,7 @@ final class Writes {
         }
         if (!request.isRepeatable()
                 && !request.isAtomic()
-                && !batch.mayHavePages()
+                && !openEntry.mayHavePages()
                 && Evaluation.isBlind(request.command())
                 && !leader.loads().isInFlight(Space.KEYS, request.key())) {
             return appendBlind(attempt);
@@ -202,12 +203,12 @@ final class Writes {
     /** Appends the write at once. Whether the key existed is looked up while the entry is being replicated. */
     private Next appendBlind(Attempt attempt) {
         Command command = attempt.request.command();
-        Lookup before = batch.lookup(Space.KEYS, command.key());
-        batch.makeRoomFor(List.of(command.key()), Optional.empty());
-        long logTime = batch.logTimeMillis();
-        PendingWrite write = new PendingWrite(attempt.origin, batch.revision());
-        batch.add(
-                switch (batch.evaluation().of(command, Optional.empty())) {
+        Lookup before = openEntry.lookup(Space.KEYS, command.key());
+        openEntry.makeRoomFor(List.of(command.key()), Optional.empty());
+        long logTime = openEntry.logTimeMillis();
+        PendingWrite write = new PendingWrite(attempt.origin, openEntry.revision());
+        openEntry.add(
+                switch (openEntry.evaluation().of(command, Optional.empty())) {
                     case Evaluation.Result.Store store -> new Change.Put(command.key(), store.record());
                     case Evaluation.Result.Remove _ -> new Change.Delete(command.key());
                     case Evaluation.Result.Read _, Evaluation.Result.Reject _ ->
@@ -248,11 +249,11 @@ final class Writes {
     private Next apply(Attempt attempt, Map<Bytes, Record> before) {
         WriteRequest request = attempt.request;
         RemoteKeys remote = attempt.view.remote();
-        batch.makeRoomFor(
+        openEntry.makeRoomFor(
                 request.commands().stream().map(Command::key).toList(),
-                request.name().map(IdempotencyIds::of));
-        long logTime = batch.logTimeMillis();
-        Evaluation evaluation = batch.evaluation();
+                request.name().map(SystemKeys::of));
+        long logTime = openEntry.logTimeMillis();
+        Evaluation evaluation = openEntry.evaluation();
         return switch (AtomicEvaluation.of(
                 request.commands(),
                 key -> remote.evaluation(key, evaluation),
@@ -263,7 +264,7 @@ final class Writes {
                 // The rejection reveals that expired keys are gone, so log time must pass their expiry.
                 before.forEach((key, record) -> {
                     if (record.expiredAt(logTime) && !remote.has(key)) {
-                        batch.advanceTimeTo(record.expiresMillis());
+                        openEntry.advanceTimeTo(record.expiresMillis());
                     }
                 });
                 yield rejected(attempt, outcome);
@@ -281,19 +282,22 @@ final class Writes {
         List<Revision> revisions = attempt.transaction == null
                 ? List.of()
                 : attempt.request.commands().stream()
-                        .map(command -> remote.revision(command.key(), batch.revision()))
+                        .map(command -> remote.revision(command.key(), openEntry.revision()))
                         .toList();
         PendingWrite write = attempt.request.isAtomic()
                 ? PendingWrite.evaluated(
-                        attempt.origin, batch.revision(), false, Optional.of(ItemResultsV1.encode(items, revisions)))
-                : PendingWrite.evaluated(attempt.origin, batch.revision(), first.existed(), first.result());
+                        attempt.origin,
+                        openEntry.revision(),
+                        false,
+                        Optional.of(ItemResultsV1.encode(items, revisions)))
+                : PendingWrite.evaluated(attempt.origin, openEntry.revision(), first.existed(), first.result());
         for (Change change : changes.isEmpty() ? List.of(new Change.Time()) : changes) {
             if (!remote.take(change)) {
-                batch.add(change);
+                openEntry.add(change);
             }
             change.clientKey().map(before::get).ifPresent(replaced -> dropPages(replaced, change, remote));
             if (rules.maySplitWrite()) {
-                batch.close();
+                openEntry.close();
             }
         }
         if (attempt.transaction != null) {
@@ -310,7 +314,7 @@ final class Writes {
                 : Bytes.EMPTY;
         Bytes id = StoredCollection.idOf(replaced.value());
         if (rules.dropsReplacedPages(id.equals(kept)) && !remote.takePage(id, Bytes.EMPTY)) {
-            batch.dropPages(id);
+            openEntry.dropPages(id);
         }
     }
 
@@ -319,8 +323,8 @@ final class Writes {
         if (writeId.isEmpty()) {
             return attempt.confirm(outcome);
         }
-        batch.makeRoomFor(List.of(attempt.request.key()), writeId.map(IdempotencyIds::of));
-        PendingWrite write = PendingWrite.rejected(attempt.origin, batch.revision(), outcome);
+        openEntry.makeRoomFor(List.of(attempt.request.key()), writeId.map(SystemKeys::of));
+        PendingWrite write = PendingWrite.rejected(attempt.origin, openEntry.revision(), outcome);
         deduplicator.recordOutcome(attempt, writeId.get(), write);
         return attempt.logged(write);
     }

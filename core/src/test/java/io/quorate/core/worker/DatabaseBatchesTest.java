@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flushing and listing Redis databases that share a partition. */
-class DatabaseRunsTest extends RedisScenario {
+class DatabaseBatchesTest extends RedisScenario {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -126,7 +126,7 @@ class DatabaseRunsTest extends RedisScenario {
         run("fence w2 w3 term 2", "wait 700ms", "settle", "lead w2 term 2", "settle", "wait 100ms", "settle");
         assertThat(replies()).isEqualTo("OK");
         assertThat(call(1, "MGET a b")).isEqualTo("[nil 2]");
-        run("expect w2 entry 3 clear,renewsession");
+        run("expect w2 entry 3 clear,putsystem");
     }
 
     @Test

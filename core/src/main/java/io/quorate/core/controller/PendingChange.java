@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Holds at most one admin request until its metadata record has been applied or has failed, and then replies. */
-final class RequestSlot {
+final class PendingChange {
     /** The error for a request whose proposal was not confirmed. */
     static final String UNKNOWN_OUTCOME = "The change may not have been committed. Check, and try again.";
 

@@ -10,13 +10,13 @@ import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunOutcome;
-import io.quorate.core.redis.RunRequest;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.core.redis.Unit;
 import io.quorate.core.replica.state.DiskSpace;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Redis requests that the gateway w3 sends to the leader w1. */
-class RunsTest {
+class RedisEvaluatorTest {
 
     private static final long TIMEOUT_NANOS = 30_000 * Now.NANOS_PER_MILLI;
 
@@ -43,7 +43,7 @@ class RunsTest {
     /** A script that uses its whole budget. */
     private final class Endless implements ScriptEngine.Program, RedisEnvironment {
         @Override
-        public Optional<ScriptEngine.Program> program(RunRequest.Script wanted) {
+        public Optional<ScriptEngine.Program> program(RedisBatch.Script wanted) {
             return wanted.source().map(_ -> this);
         }
 
@@ -79,13 +79,13 @@ class RunsTest {
     @Test
     void writesOfDifferentKeysShareAnEntry() {
         assertThat(call("SET a 1", "SET b 2", "GET a")).containsExactly("OK", "OK", "1");
-        run("expect w1 entry 2 put,put,renewsession", "expect w1 entry 3 none");
+        run("expect w1 entry 2 put,put,putsystem", "expect w1 entry 3 none");
     }
 
     @Test
     void eachVersionOfAKeyHasItsOwnEntry() {
         assertThat(call("INCR a", "INCR a")).containsExactly("1", "2");
-        run("expect w1 entry 2 put,renewsession", "expect w1 entry 3 put,renewsession", "expect w1 remembered 0");
+        run("expect w1 entry 2 put,putsystem", "expect w1 entry 3 put,putsystem", "expect w1 remembered 0");
     }
 
     @Test
@@ -100,7 +100,7 @@ class RunsTest {
         send("INCR a", "GET a", "INCR a", "SET b 1", "INCR a");
         run("deliver w3 w1", "sync w1");
         cluster.truncateAppends(4);
-        run("deliver w1 w2", "sync w2", "expect w2 entry 4 put,put,renewsession", "expect w2 entry 5 none");
+        run("deliver w1 w2", "sync w2", "expect w2 entry 4 put,put,putsystem", "expect w2 entry 5 none");
         failOver();
         assertThat(replies()).containsExactly("1", "1", "2", "OK");
         assertThat(call("INCR a")).containsExactly("3");
@@ -125,7 +125,7 @@ class RunsTest {
     }
 
     @Test
-    void aDelayedRequestIsRejectedOnceItsSlotHasMovedOn() {
+    void aDelayedRequestIsRejectedOnceItsSessionHasMovedOn() {
         call("INCR a");
         call("INCR a");
         run("repeat w3 w1", "settle");
@@ -134,7 +134,7 @@ class RunsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSlotRecordOutlivesALeaderThatStartsWithItsClockSetForward(boolean isEvicted) {
+    void aSessionRecordOutlivesALeaderThatStartsWithItsClockSetForward(boolean isEvicted) {
         call("INCR a");
         if (isEvicted) {
             run("wait 10ms", "settle", "checkpoint w1");
@@ -158,7 +158,7 @@ class RunsTest {
     void aWriteWithoutAnyReplyIsUnknownAtItsDeadline() {
         send("INCR a");
         run("deliver w3 w1", "crash w1", "wait 31s");
-        assertThat(cluster.response("")).isEqualTo(new ClientReply.Executed(new RunOutcome.Unknown()));
+        assertThat(cluster.response("")).isEqualTo(new ClientReply.Executed(new RedisOutcome.Unknown()));
     }
 
     @Test
@@ -216,16 +216,16 @@ class RunsTest {
     }
 
     /** Lets the leader run both a first attempt and its retry. */
-    private RunOutcome.Done retried(String command) {
+    private RedisOutcome.Done retried(String command) {
         send(command);
         run("wait 2500ms", "settle");
-        RunOutcome.Done done = (RunOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome();
+        RedisOutcome.Done done = (RedisOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome();
         assertThat(done.isRetry()).isTrue();
         return done;
     }
 
     @Test
-    void aDamagedRecordIsNotReadAsAbsent() {
+    void aCorruptedRecordIsNotReadAsAbsent() {
         call("SET a 5");
         run("checkpoint w1", "evict w1", "damage w1 a");
         send("INCR a");
@@ -333,7 +333,7 @@ class RunsTest {
 
     @Test
     void theNextLeaderAnnouncesAnExpiredKey() {
-        send(List.of(new KeyspaceEvents("xE", 1).toUnit()));
+        send(List.of(new KeyspaceEvents("xE", 1).toAtomicCommand()));
         run("settle");
         call("SET {redis:7}a 1 PX 2000");
         run("checkpoint w2", "evict w2");
@@ -349,7 +349,7 @@ class RunsTest {
     @ParameterizedTest
     @ValueSource(strings = {"SET a 2", "INCR a"})
     void anExpiredKeyIsAnnouncedBeforeItIsOverwritten(String write) {
-        send(List.of(new KeyspaceEvents("$xK", 1).toUnit()));
+        send(List.of(new KeyspaceEvents("$xK", 1).toAtomicCommand()));
         run("settle");
         call("SET b 1 PX 10");
         // The next search for expired keys is half a second after the one that finds b.
@@ -392,21 +392,29 @@ class RunsTest {
     }
 
     private void send(String... commands) {
-        send(Stream.of(commands).map(line -> Unit.of(command(line))).toList());
+        send(Stream.of(commands).map(line -> AtomicCommand.of(command(line))).toList());
     }
 
     /** The cluster stores the response to a request ID that it did not issue under the empty name. */
-    private void send(List<Unit> units) {
-        String first = units.getFirst().commands().getFirst().keyword(0);
+    private void send(List<AtomicCommand> atomicCommands) {
+        String first = atomicCommands.getFirst().commands().getFirst().keyword(0);
         Bytes endless = Bytes.utf8("endless");
-        List<RunRequest.Script> scripts =
-                first.equals("EVALSHA") ? List.of(new RunRequest.Script(endless, Optional.of(endless))) : List.of();
-        var request = new RunRequest(
-                0, 1, database, 1 << 20, !first.endsWith("GET"), units, scripts, Optional.empty(), Optional.empty());
+        List<RedisBatch.Script> scripts =
+                first.equals("EVALSHA") ? List.of(new RedisBatch.Script(endless, Optional.of(endless))) : List.of();
+        var request = new RedisBatch(
+                0,
+                1,
+                database,
+                1 << 20,
+                !first.endsWith("GET"),
+                atomicCommands,
+                scripts,
+                Optional.empty(),
+                Optional.empty());
         Now now = cluster.now();
         cluster.worker("w3")
                 .act(core -> core.request(
-                        ++requestId, new ClientRequest.Run(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+                        ++requestId, new ClientRequest.Redis(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
     }
 
     private List<String> call(String... commands) {
@@ -416,8 +424,8 @@ class RunsTest {
     }
 
     private List<String> replies() {
-        return ((RunOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome())
-                .replies().stream().map(RunsTest::text).toList();
+        return ((RedisOutcome.Done) ((ClientReply.Executed) cluster.response("")).outcome())
+                .replies().stream().map(RedisEvaluatorTest::text).toList();
     }
 
     static String text(Reply reply) {
@@ -427,7 +435,7 @@ class RunsTest {
             case Reply.Int(long number) -> Long.toString(number);
             case Reply.Bulk(Bytes bytes) -> bytes.toString();
             case Reply.Array(List<Reply> items) ->
-                items.stream().map(RunsTest::text).collect(Collectors.joining(","));
+                items.stream().map(RedisEvaluatorTest::text).collect(Collectors.joining(","));
             case Reply.DoubleReply(String text) -> text;
             case Reply.NestedMap(var items) -> text(new Reply.Array(Reply.nested(items)));
             default -> "nil";

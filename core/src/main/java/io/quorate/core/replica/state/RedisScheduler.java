@@ -6,13 +6,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Shares a worker's event loop between Redis requests and everything else. A {@link Budget} bounds one unit, but many
+ * Shares a worker's event loop between Redis requests and everything else. A {@link Budget} bounds one atomic command, but many
  * clients can send one at the same time. Once an iteration has done its share of work, further requests wait in arrival
  * order, so that heartbeats, leases and replication run in between. That also bounds the replies of an iteration.
  */
-public final class RunScheduler {
+public final class RedisScheduler {
 
-    /** The work after which an iteration starts no further unit. */
+    /** The work after which an iteration starts no further atomic command. */
     private static final long WORK_PER_ITERATION = Budget.MAX_WORK / 4;
 
     /** The pause after an iteration, for each {@link #WORK_PER_ITERATION} that it did. */
@@ -24,11 +24,11 @@ public final class RunScheduler {
     private long resumeNanos = Long.MIN_VALUE;
     private boolean isResuming;
 
-    RunScheduler(WorkerContext context) {
+    RedisScheduler(WorkerContext context) {
         this.context = context;
     }
 
-    /** A unit stops at about the limit of its budget, even if it has asked for much more. */
+    /** An atomic command stops at about the limit of its budget, even if it has asked for much more. */
     public void charge(long units) {
         work += Math.min(units, Budget.MAX_WORK);
     }

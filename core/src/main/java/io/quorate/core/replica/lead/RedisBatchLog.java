@@ -7,20 +7,20 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.RunRequest;
-import io.quorate.core.redis.SlotRecord;
-import io.quorate.core.redis.Unit;
+import io.quorate.core.redis.RetryRecord;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.evaluation.Evaluation;
 import io.quorate.core.replica.state.WorkerContext;
-import io.quorate.core.wire.RunCodecV1;
+import io.quorate.core.wire.RedisCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,16 +28,18 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs the units of one Redis request, so that it is applied at most once however often it is sent.
+ * Logs the atomic commands of one Redis request, so that it is applied at most once however often it is sent.
  *
- * <p>Units share the open entry until one of them changes a string that the entry has changed already, because each version
- * of it has its own revision. Every entry in which the request has changes also gets a {@link SlotRecord} with the
- * replies up to there. A retry {@linkplain #replay replays} those records and continues after them.
+ * <p>Atomic commands share the open entry until one of them changes a string that the entry has changed already,
+ * because each version of it has its own revision. Every entry in which the request has changes also gets a {@link
+ * RetryRecord} with the replies up to there. A retry {@linkplain #replay replays} those records and continues after
+ * them.
  *
- * <p>A first attempt that changes nothing logs nothing, and a gateway that has retried ignores its reply. A retry always
- * ends with a last record: otherwise a delayed attempt could set a lock after the client was told that it is taken.
+ * <p>A first attempt that changes nothing logs nothing, and a gateway that has retried ignores its reply. A retry
+ * always ends with a last record: otherwise a delayed attempt could set a lock after the client was told that it is
+ * taken.
  */
-final class RunLog {
+final class RedisBatchLog {
 
     /** A larger reply is not stored, because it might not fit into the entry. */
     private static final long MAX_STORED_REPLY_BYTES = Limits.MAX_VALUE_BYTES + (64 << 10);
@@ -45,17 +47,17 @@ final class RunLog {
     private static final Reply NOT_STORED =
             Errors.failure("UNKNOWN the command was applied, but its reply was too large to be stored for a retry");
 
-    private final Batch batch;
+    private final OpenEntry openEntry;
     private final WorkerContext context;
-    private final RunRequest request;
+    private final RedisBatch request;
     private final List<Reply> replies = new ArrayList<>();
     private long replyBytes;
     private long changedBytes;
 
-    /** The number of units that records cover. */
+    /** The number of atomic commands that records cover. */
     private int recorded;
 
-    /** The number of units up to the last one with changes. */
+    /** The number of atomic commands up to the last one with changes. */
     private int changed;
 
     /** The ID of the next record, once it is computed. */
@@ -65,40 +67,40 @@ final class RunLog {
     private long lastIndex;
     private long publishedIndex;
 
-    RunLog(Batch batch, WorkerContext context, RunRequest request) {
-        this.batch = batch;
+    RedisBatchLog(OpenEntry openEntry, WorkerContext context, RedisBatch request) {
+        this.openEntry = openEntry;
         this.context = context;
         this.request = request;
     }
 
-    /** Takes the replies of earlier attempts; returns false if the slot has moved on to a later request. */
-    boolean replay(RunView view) {
+    /** Takes the replies of earlier attempts; returns false if the retry session has moved on to a later request. */
+    boolean replay(RequestView view) {
         while (request.attempt().isPresent()
-                && context.rules.replaysSlotRecords()
+                && context.rules.replaysRetryRecords()
                 && !isLast
-                && recorded < request.units().size()) {
-            Optional<Record> found = view.read(Space.IDEMPOTENCY, recordId());
-            Optional<SlotRecord> slot =
-                    found.map(record -> RunCodecV1.decodeSlot(record.value().bytes()));
+                && recorded < request.atomicCommands().size()) {
+            Optional<Record> found = view.read(Space.SYSTEM, recordId());
+            Optional<RetryRecord> retry = found.map(
+                    record -> RedisCodecV1.decodeRetryRecord(record.value().bytes()));
             long sequence = request.attempt().get().sequence();
-            if (slot.isEmpty() || slot.get().sequence() != sequence) {
-                return slot.isEmpty() || slot.get().sequence() < sequence;
+            if (retry.isEmpty() || retry.get().sequence() != sequence) {
+                return retry.isEmpty() || retry.get().sequence() < sequence;
             }
-            replies.addAll(slot.get().replies());
-            replyBytes += Reply.size(slot.get().replies());
+            replies.addAll(retry.get().replies());
+            replyBytes += Reply.size(retry.get().replies());
             recordedUpTo(replies.size());
             changed = recorded;
-            isLast = slot.get().isLast();
+            isLast = retry.get().isLast();
             lastIndex = found.orElseThrow().revision().index();
-            publishedIndex = slot.get().hasPublished() ? lastIndex : publishedIndex;
+            publishedIndex = retry.get().hasPublished() ? lastIndex : publishedIndex;
         }
         return true;
     }
 
     private Bytes recordId() {
         if (recordId == null) {
-            RunRequest.Attempt attempt = request.attempt().orElseThrow();
-            recordId = IdempotencyIds.ofSlot(attempt.gateway(), attempt.slot(), recorded);
+            RedisBatch.Attempt attempt = request.attempt().orElseThrow();
+            recordId = SystemKeys.ofRetry(attempt.gateway(), attempt.session(), recorded);
         }
         return recordId;
     }
@@ -108,28 +110,28 @@ final class RunLog {
         recordId = null;
     }
 
-    /** Whether another unit may run. */
+    /** Whether another atomic command may run. */
     boolean hasNext() {
-        return !isLast && replies.size() < request.units().size();
+        return !isLast && replies.size() < request.atomicCommands().size();
     }
 
     /** Whether the request has logged so much that the leader's backpressure should apply again. */
     boolean isFull() {
-        return changedBytes >= Batch.MAX_BYTES;
+        return changedBytes >= OpenEntry.MAX_BYTES;
     }
 
-    Unit next() {
-        return request.units().get(replies.size());
+    AtomicCommand next() {
+        return request.atomicCommands().get(replies.size());
     }
 
-    /** Adds the reply of a unit that has no effect. */
+    /** Adds the reply of an atomic command that has no effect. */
     void add(Reply reply) {
         replies.add(reply);
         replyBytes += Reply.size(reply);
     }
 
-    /** Adds the reply of a unit together with its changes and messages, all in one entry. */
-    void add(Reply reply, Keyspace keyspace, RunView view) {
+    /** Adds the reply of an atomic command together with its changes and messages, all in one entry. */
+    void add(Reply reply, Keyspace keyspace, RequestView view) {
         if (!keyspace.cleared().isEmpty()) {
             clear(reply, keyspace.cleared());
             return;
@@ -140,8 +142,8 @@ final class RunLog {
             if (used.isChanged()) {
                 writes.add(used);
                 conflicts |= used.changesCollection()
-                        ? !batch.canMerge(used.storedKey())
-                        : batch.changes(Space.KEYS, used.storedKey());
+                        ? !openEntry.canMerge(used.storedKey())
+                        : openEntry.changes(Space.KEYS, used.storedKey());
             }
         }
         if (writes.isEmpty() && keyspace.publications().isEmpty()) {
@@ -149,35 +151,36 @@ final class RunLog {
             return;
         }
         if (conflicts
-                || !batch.hasRoomFor(writes.size() + keyspace.collectionPages().changes(), keyspace.changedBytes())
-                || batch.changes(Space.IDEMPOTENCY, recordId())) {
+                || !openEntry.hasRoomFor(
+                        writes.size() + keyspace.collectionPages().changes(), keyspace.changedBytes())
+                || openEntry.changes(Space.SYSTEM, recordId())) {
             record(changed);
-            batch.close();
+            openEntry.close();
         }
         writes.forEach(used -> write(used, view));
         BiConsumer<Bytes, Bytes> writePage = (key, content) -> {
             if (!view.remote().takePage(key, content)) {
-                batch.mergePage(key, content);
+                openEntry.mergePage(key, content);
             }
         };
         keyspace.collectionPages().forEachChange(writePage);
         keyspace.droppedIds().forEach(id -> writePage.accept(id, Bytes.EMPTY));
         for (Publication each : keyspace.publications()) {
-            batch.add(
+            openEntry.add(
                     new Change.Publish(new Publication(each.channel(), each.message(), each.isShard(), predecessor())));
-            publishedIndex = batch.index();
+            publishedIndex = openEntry.index();
         }
         add(reply);
         changed = replies.size();
         changedBytes += keyspace.changedBytes();
     }
 
-    private void write(UsedKey used, RunView view) {
+    private void write(UsedKey used, RequestView view) {
         Command write = used.write();
         boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
         Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
         Change change =
-                view.remote().evaluation(write.key(), batch.evaluation()).of(write, before)
+                view.remote().evaluation(write.key(), openEntry.evaluation()).of(write, before)
                                 instanceof Evaluation.Result.Store store
                         ? new Change.Put(write.key(), store.record())
                         : new Change.Delete(write.key());
@@ -185,21 +188,21 @@ final class RunLog {
             return;
         }
         if (used.changesCollection()) {
-            batch.merge(write.key(), change);
+            openEntry.merge(write.key(), change);
         } else {
-            batch.add(change);
+            openEntry.add(change);
         }
     }
 
     /** Logs a clear in an entry that changes no other key. */
     private void clear(Reply reply, KeyRanges keys) {
         record(changed);
-        batch.close();
-        batch.add(new Change.Clear(keys));
+        openEntry.close();
+        openEntry.add(new Change.Clear(keys));
         add(reply);
         changed = replies.size();
         record(changed);
-        batch.close();
+        openEntry.close();
     }
 
     private Optional<Publication.Predecessor> predecessor() {
@@ -213,18 +216,18 @@ final class RunLog {
         }
         if (!context.rules.logsLastRecord(request.isRetry())) {
             record(changed);
-        } else if (recorded < request.units().size()) {
+        } else if (recorded < request.atomicCommands().size()) {
             // Changes without a record are in the open entry, which must get the record too.
             if (changed == recorded
-                    && (batch.changes(Space.IDEMPOTENCY, recordId()) || !batch.hasRoomFor(1, replyBytes))) {
-                batch.close();
+                    && (openEntry.changes(Space.SYSTEM, recordId()) || !openEntry.hasRoomFor(1, replyBytes))) {
+                openEntry.close();
             }
             isLast = true;
             record(replies.size());
         }
     }
 
-    /** Stores the replies to the units before {@code end} that have no record yet. */
+    /** Stores the replies to the atomic commands before {@code end} that have no record yet. */
     private void record(int end) {
         if (end == recorded && !isLast) {
             return;
@@ -235,13 +238,13 @@ final class RunLog {
                     .map(reply -> Reply.size(reply) > MAX_STORED_REPLY_BYTES ? NOT_STORED : reply)
                     .toList();
         }
-        Bytes encoded = RunCodecV1.encode(
-                new SlotRecord(request.attempt().orElseThrow().sequence(), isLast, publishedIndex > 0, stored));
-        long now = batch.logTimeMillis();
-        Record record =
-                Record.of(Value.raw(encoded, ""), batch.revision(), now, now + context.settings.idempotencyMillis());
-        batch.add(new Change.RenewSession(recordId(), record));
-        lastIndex = batch.index();
+        Bytes encoded = RedisCodecV1.encode(
+                new RetryRecord(request.attempt().orElseThrow().sequence(), isLast, publishedIndex > 0, stored));
+        long now = openEntry.logTimeMillis();
+        Record record = Record.of(
+                Value.raw(encoded, ""), openEntry.revision(), now, now + context.settings.idempotencyMillis());
+        openEntry.add(new Change.PutSystem(recordId(), record));
+        lastIndex = openEntry.index();
         recordedUpTo(end);
     }
 
