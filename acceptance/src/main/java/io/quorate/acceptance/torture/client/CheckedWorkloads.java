@@ -1,5 +1,7 @@
 package io.quorate.acceptance.torture.client;
 
+import io.quorate.acceptance.torture.cluster.ControllerView;
+import java.time.Duration;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
@@ -13,6 +15,7 @@ public record CheckedWorkloads(
         Transfers transfers,
         LockHolders holders)
         implements AutoCloseable {
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     public CheckedWorkloads(RunPlan plan, TorturedCluster cluster, Violations violations) {
         this(
                 new ScriptCounters(cluster, violations),
@@ -29,12 +32,14 @@ public record CheckedWorkloads(
                 || key.startsWith(LockHolder.KEY_PREFIX);
     }
 
+    /** Waits for the first lease and transfer, which {@link #check} requires and an early fault could prevent. */
     public void start(long seed) {
         counters.start();
         collections.start(seed);
         queue.start();
         transfers.start(seed);
         holders.start();
+        ControllerView.await(START_TIMEOUT, () -> holders.wasAcquired() && transfers.counts().containsKey("applied"));
     }
 
     /** The clients must be stopped and the cluster healthy. */

@@ -66,6 +66,10 @@ public final class LockHolders implements AutoCloseable {
         faults.start();
     }
 
+    boolean wasAcquired() {
+        return HOLDERS.stream().anyMatch(id -> file(id).toFile().length() > 0);
+    }
+
     /** A pause lasts up to twice the TTL, so some end before the lease expires and some after. */
     private void injectFaults(SplittableRandom random) {
         while (Pause.millis(random.nextLong(LockHolder.TTL.toMillis(), MAX_FAULT_INTERVAL_MILLIS))) {
