@@ -238,7 +238,7 @@ class ReconcilerTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aKeyWithOneWriterConvergesToItsLastWriteDespiteLostResponses(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         Map<Bytes, String> last = new TreeMap<>();
         Runnable write = () -> {
             int number = random.nextInt(4);

@@ -29,7 +29,7 @@ class CoverageTest {
     @Test
     void aChainMatchesABackwardWalkOverTheEntries() {
         for (int seed = 0; seed < 500; seed++) {
-            Random random = new Random(seed);
+            Random random = new Random(seed + Long.getLong("quorate.seed", 0));
             Coverage coverage = new Coverage();
             List<LogPosition> copies = List.of(any(random), any(random));
             copies.forEach(at -> coverage.add(new BackupFile.FullBackup("", 0, 0, 0, at, 0, ClockOffset.NONE, 0)));

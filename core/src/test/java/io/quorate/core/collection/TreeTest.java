@@ -59,7 +59,7 @@ class TreeTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void positionsBehaveAsInAList(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(seed + Long.getLong("quorate.seed", 0));
         PageFixture fixture = new PageFixture(CollectionType.LIST);
         List<Item> model = new ArrayList<>();
         for (int step = 0; step < STEPS; step++) {
@@ -89,7 +89,7 @@ class TreeTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void keysBehaveAsInASortedMap(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(seed + Long.getLong("quorate.seed", 0));
         PageFixture fixture = new PageFixture(CollectionType.STREAM);
         TreeMap<Bytes, Bytes> model = new TreeMap<>();
         for (int step = 0; step < STEPS; step++) {
@@ -134,7 +134,7 @@ class TreeTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aScanReturnsEachLastingFieldOnce(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(seed + Long.getLong("quorate.seed", 0));
         PageFixture fixture = new PageFixture(CollectionType.HASH);
         Map<Bytes, Bytes> lasting = new TreeMap<>();
         for (int left = random.nextInt(1, 1 << (seed + 1)); left > 0; left--) {

@@ -42,7 +42,7 @@ class MapHistoryTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aDeltaUpdatesEveryMapSinceItsVersion(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         int checked = 0;
         for (int step = 0; step < 200; step++) {
             String id = "w" + random.nextInt(4);

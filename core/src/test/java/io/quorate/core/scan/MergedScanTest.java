@@ -89,7 +89,7 @@ final class MergedScanTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void consecutivePagesReturnAllKeysInOrder(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         spread(1 << random.nextInt(6), 700, random);
         String prefix = List.of("", "k", "k001", "x").get(random.nextInt(4));
         int limit = 1 + random.nextInt(300);
@@ -113,7 +113,7 @@ final class MergedScanTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void eachGroupAppearsOnceWithoutItsKeysBeingRead(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         spread(4, 0, random);
         for (int i = 0; i < 6_000; i++) {
             String key = i < 6

@@ -89,7 +89,7 @@ class ClusterWatchTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void resumingFromAnyChangeYieldsNoGapsAndNoDuplicates(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         ClusterWatch watch = watch(Optional.empty());
         replyToAll(watch);
         List<KeyChange> shown = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties that hold for every format. */
 class FormatsTest {
-    private static final long SEED = 20_261_107;
+    private static final long SEED = Long.getLong("quorate.seed", 20_261_107);
     /** The allocation allowed for the reader itself and an exception with its stack trace. */
     private static final long ALLOWANCE_BYTES = 64 << 10;
     /** One encoded byte may decode to a whole object. */

@@ -36,7 +36,7 @@ class DatabaseBatchesTest extends RedisScenario {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void everyReplicaAgreesWithAModelThroughFlushesAndEvictions(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         List<Integer> databases = List.of(0, 1, 10, 2);
         List<String> names = List.of("a", "b", "{redis:1", "{redis:1~", "{redis:3}a", "~");
         Map<Integer, Set<String>> model = new TreeMap<>();

@@ -45,7 +45,7 @@ final class RandomWritesTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void eachOutcomeMatchesTheWritesPositionInTheLog(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         run("workers w1 w2 w3 quorum 2 remember " + REMEMBERED + " forget 300ms idle 300ms");
         run("create term 1", "sync", "lead w1 term 1", "settle");
 

@@ -82,7 +82,7 @@ class BackupFaultsTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void restorePointsStayExactUnderRandomFaults(long seed) {
         cluster = new BackedUpCluster(directory, seed, 8_000);
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         for (int step = 0; step < 30; step++) {
             cluster.storage.away = random.nextInt(4) == 0;
             cluster.storage.losesAnswers = random.nextInt(6) == 0;

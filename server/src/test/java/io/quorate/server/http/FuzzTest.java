@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Randomly corrupted requests, reproducible from the seed. */
 class FuzzTest {
-    private static final long SEED = 20_261_122;
+    private static final long SEED = Long.getLong("quorate.seed", 20_261_122);
     private static final int REQUESTS = 2_500;
     private static final Pattern FAILURE = Pattern.compile("HTTP/1\\.[01] (?!503)5\\d\\d|Exception|\\tat ");
     private static final List<String> METHODS =

@@ -76,7 +76,7 @@ class DatabaseListingTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void eachDatabaseListsAndFlushesOnlyItsOwnKeys(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         // The neighbours of the prefixes in key order, and a prefix that never gets a marker.
         List<String> stems = List.of("a", "z", "~", "{redis:1", "{redis:1~", "{redis:01}", "{redis:9}", "{t}");
         List<Integer> databases = List.of(0, 0, 1, 2, 10, 11, 25, 100, 255);

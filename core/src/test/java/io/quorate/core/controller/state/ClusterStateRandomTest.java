@@ -30,7 +30,7 @@ class ClusterStateRandomTest {
     private void play(int seed) {
         ClusterState state = new ClusterState();
         ClusterState copy = new ClusterState();
-        RandomRecords records = new RandomRecords(new Random(seed), state);
+        RandomRecords records = new RandomRecords(new Random(seed + Long.getLong("quorate.seed", 0)), state);
         for (int i = 0; i < COMMANDS; i++) {
             ClusterState.Contents before =
                     MetadataCodec.decodeState(MetadataCodec.encode(state)).contents();

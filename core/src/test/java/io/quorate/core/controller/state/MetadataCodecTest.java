@@ -205,7 +205,7 @@ class MetadataCodecTest {
     @Test
     void anyCorruptionOfACommandIsDetected() {
         byte[] good = MetadataCodec.encode(COMMAND).toArray();
-        Random random = new Random(1);
+        Random random = new Random(Long.getLong("quorate.seed", 1));
         for (int i = 0; i < 2_000; i++) {
             byte[] bad = good.clone();
             bad[random.nextInt(bad.length)] ^= (byte) (1 + random.nextInt(255));

@@ -170,7 +170,7 @@ final class MemoryRangeTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void pagesTogetherShowEveryKeyOnce(long seed) {
-        Random random = new Random(seed);
+        Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         NavigableMap<Bytes, String> model = new TreeMap<>();
         for (int step = 0; step < 400; step++) {
             String name = (random.nextBoolean() ? "a/" : "b/") + random.nextInt(40);
