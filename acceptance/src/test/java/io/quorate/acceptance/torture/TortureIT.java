@@ -49,12 +49,6 @@ class TortureIT {
             printed = runWithoutViolations(directory, "--minutes=0.6", "--backup=2", "--faults=" + FAULTS);
         }
 
-        JsonNode report = report(directory);
-        for (String fault : FAULTS.split(",", -1)) {
-            if (!report.path("faults").has(fault) && !report.path("notMade").has(fault)) {
-                LOG.warn("skipped fault {}: not reached in time, or only injected together with another", fault);
-            }
-        }
         assertThat(printed)
                 .contains("restores: 2,")
                 .containsPattern("transfer +[1-9]\\d* applied, [1-9]\\d* atomic reads.* 2 restores")

@@ -39,9 +39,15 @@ class KeyOwnershipTest extends RedisScenario {
     @Override
     void w1Leads() {
         run("workers w1 w2 w3 quorum 2");
-        cluster.worker("w1")
-                .act(core -> core.map(new ClusterMap(1, Optional.empty(), 2, 3, 2, Map.of(), Map.of()), cluster.now()));
-        run("create term 1", "sync", "lead w1 term 1", "settle");
+        ScenarioWorker leader = cluster.worker("w1");
+        // A worker takes the partitioning from its first map.
+        leader.crash();
+        leader.start();
+        leader.act(core -> core.map(new ClusterMap(1, Optional.empty(), 2, 3, 2, Map.of(), Map.of()), cluster.now()));
+        cluster.register("w1");
+        cluster.join("w1", "w2");
+        cluster.join("w1", "w3");
+        run("create term 1", "sync", "wait 1000ms", "lead w1 term 1", "settle");
         cluster.all().forEach(this::attach);
     }
 

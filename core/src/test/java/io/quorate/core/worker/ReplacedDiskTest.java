@@ -7,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -21,6 +22,7 @@ import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Recovery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -41,6 +43,7 @@ class ReplacedDiskTest {
     @BeforeEach
     void addTheNewDiskAsALearner() {
         core.registered(at(0));
+        core.map(new ClusterMap(1, Optional.empty(), 1, 2, 1, Map.of(), Map.of()), at(0));
         order(new Directive.Create(PARTITION, TERM, self));
         order(new Directive.Lead(PARTITION, TERM, new Configuration(List.of(self, lost), 1), List.of(), 1));
         reply(new Replication.NoReplica(PARTITION, TERM, learner), 1);

@@ -5,11 +5,13 @@ import io.quorate.api.Record;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.replica.rules.Rules;
@@ -116,6 +118,15 @@ final class ScenarioWorker {
         incarnation++;
         core = new WorkerCore(
                 member, incarnation, settings, Rules.STANDARD, disk.lastSequence(), disk.recover(), now());
+        core.attach(new RedisEnvironment() {
+            // The sweeper needs the notification setting, which scenarios should not have to wait for.
+            @Override
+            public Optional<Stored> readNow(int partition, Space space, Bytes key) {
+                return Optional.of(key)
+                        .filter(SystemKeys.NOTIFICATIONS::equals)
+                        .map(_ -> new Stored(disk.read(partition, space, key)));
+            }
+        });
         act(_ -> {});
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.torture.cluster.ControllerView;
-import java.time.Duration;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.acceptance.torture.cluster.Violations;
+import java.time.Duration;
 import java.util.Map;
 
 /** The workloads whose calls are not in the history, because each checks its own. */
@@ -16,6 +16,7 @@ public record CheckedWorkloads(
         LockHolders holders)
         implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+
     public CheckedWorkloads(RunPlan plan, TorturedCluster cluster, Violations violations) {
         this(
                 new ScriptCounters(cluster, violations),
@@ -39,7 +40,8 @@ public record CheckedWorkloads(
         queue.start();
         transfers.start(seed);
         holders.start();
-        ControllerView.await(START_TIMEOUT, () -> holders.wasAcquired() && transfers.counts().containsKey("applied"));
+        ControllerView.await(
+                START_TIMEOUT, () -> holders.wasAcquired() && transfers.counts().containsKey("applied"));
     }
 
     /** The clients must be stopped and the cluster healthy. */

@@ -209,7 +209,7 @@ final class KeyTableTest {
         apply(remember("a"), put("z", "1"), expire(Space.SYSTEM, "b"), put("c", "1"));
         assertThat(table.freeze().sorted())
                 .extracting(change -> change.space() + " " + change.key())
-                .containsExactly("KEYS c", "KEYS z", "IDEMPOTENCY a", "IDEMPOTENCY b");
+                .containsExactly("KEYS c", "KEYS z", "SYSTEM a", "SYSTEM b");
     }
 
     @Test
