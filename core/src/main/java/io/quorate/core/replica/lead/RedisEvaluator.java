@@ -313,7 +313,7 @@ final class RedisEvaluator {
     private Optional<Next> evaluateNext(PendingBatch batch, RedisBatchLog log) {
         RedisBatch request = batch.request;
         KeyspaceEvents events = request.writes() ? notifications.read(batch.view) : KeyspaceEvents.NONE;
-        Optional<KeyspaceEvents> offered = KeyspaceEvents.offeredBy(log.next()).filter(_ -> request.writes());
+        Optional<KeyspaceEvents> offered = request.writes() ? KeyspaceEvents.offeredBy(log.next()) : Optional.empty();
         if (offered.isPresent()) {
             if (!batch.view.hasMisses()) {
                 batch.view.require(notifications.update(offered.get()));
@@ -329,8 +329,10 @@ final class RedisEvaluator {
         if (batch.waiter != null && BlockingCommand.isNullReply(reply)) {
             batch.resolved = batch.waiter.command.withResolvedIds(keyspace);
         }
-        keyspace.notifyOverwrittenExpired(batch.view::isExpired);
-        keyspace.releasePages(batch.view::replaced);
+        if (request.writes()) {
+            keyspace.notifyOverwrittenExpired(batch.view::isExpired);
+            keyspace.releasePages(batch.view::replaced);
+        }
         if (keyspace.hasRevealedRevision()) {
             openEntry.revealRevisions();
         }
