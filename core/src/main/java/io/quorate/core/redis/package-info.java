@@ -1,5 +1,5 @@
 /**
- * The model of Redis commands, shared by gateways, leaders and the Lua engine. Each {@code Unit} of a request runs on a
+ * The model of Redis commands, shared by gateways, leaders and the Lua engine. Each {@code AtomicCommand} of a request runs on a
  * {@code Keyspace}, within a {@code Budget}, and produces a {@code Reply}. {@code RedisEnvironment} is what the leader
  * needs from its worker to do so.
  *

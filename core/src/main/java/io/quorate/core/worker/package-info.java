@@ -12,7 +12,7 @@
  *     be larger.
  * <li>{@code Replicator.MAX_IN_FLIGHT}: the entries in flight to a replica.
  * <li>{@code WorkerContext.MAX_TRANSFERS}: concurrent snapshots.
- * <li>{@code RedisBatchMerger.MAX_MERGED_UNITS}: the Redis commands in a merged request.
+ * <li>{@code RedisBatchMerger.MAX_MERGED_COMMANDS}: the Redis commands in a merged request.
  * <li>{@code PeerLimits}: frames, send queues and accepted connections.
  * <li>{@code LogSettings.standard}: the records and segments of the log.
  * </ul>
