@@ -164,7 +164,7 @@ class PemFilesTest {
     void aTruncatedCertificateIsNotSkipped() {
         assertThatThrownBy(() -> PemFiles.certificates(file(leaf + root.substring(0, 200) + "\n" + root)))
                 .isInstanceOf(InvalidCertificateException.class)
-                .hasMessageContaining("damaged or incomplete certificate (number 2)");
+                .hasMessageContaining("corrupted or incomplete certificate (number 2)");
     }
 
     @Test

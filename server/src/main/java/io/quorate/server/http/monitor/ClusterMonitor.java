@@ -104,7 +104,7 @@ public final class ClusterMonitor {
         return new Now(System.nanoTime(), InjectedFaults.wallMillis());
     }
 
-    /** Calls back with the usable responses, by worker. Earlier releases would audit the request as forbidden. */
+    /** Calls back with the usable responses, by worker. */
     private <T> void askAll(
             String path,
             Map<String, String> headers,
