@@ -23,6 +23,7 @@ import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** Checks the responses that clients receive against the committed log. */
 public final class ResponseChecks {
@@ -147,7 +148,7 @@ public final class ResponseChecks {
         } else {
             Optional<Record> stored = log.state(new StateKey(Space.KEYS, command.key()), current.index());
             correct = stored.filter(record -> record.revision().equals(current)).isPresent()
-                    && (mayDependOnOffset(command) || !ExpectedEffects.holds(command, stored))
+                    && (mayDependOnOffset(command) || failsInWallTime(command, stored, log, current.index()))
                     && current.index() >= acknowledged;
         }
         if (!correct) {
@@ -155,6 +156,14 @@ public final class ResponseChecks {
                     Invariant.CONDITIONS_FOLLOW_THE_LOG,
                     "%s returned %s, which contradicts the committed log".formatted(call, failed));
         }
+    }
+
+    /** Failovers alone can move log time away from the wall clock, so any offset since the record's entry may apply. */
+    private static boolean failsInWallTime(Command command, Optional<Record> stored, CommittedLog log, long from) {
+        return LongStream.rangeClosed(from, log.last())
+                .mapToObj(log::at)
+                .flatMap(Optional::stream)
+                .anyMatch(entry -> !ExpectedEffects.holds(command, stored.map(entry.clockOffset()::toWallTime)));
     }
 
     /** A rejected write is not logged, so the clock offset used to compare its time is unknown. */
