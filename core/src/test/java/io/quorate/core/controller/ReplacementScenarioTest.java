@@ -2,8 +2,14 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.DefaultSettings;
+import io.quorate.core.controller.state.MetadataCodec;
+import io.quorate.core.controller.state.MetadataCommand;
+import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.Move;
+import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.Heartbeat;
 import java.util.List;
@@ -303,5 +309,27 @@ class ReplacementScenarioTest {
         worker.fullWanted = true;
 
         cluster.until(3_000, all -> worker.replicas.containsKey(0));
+    }
+
+    @Test
+    void aMoveStartsOverIfAnElectionHasRemovedOneOfItsMembers() {
+        TestCluster cluster = TestCluster.of(1, 3, 3, 3);
+        PartitionState before = cluster.partition(0);
+        List<Member> members = before.configuration().members();
+        MetadataRecord fallBack = new MetadataRecord.TermsStarted(List.of(new MetadataRecord.TermsStarted.Start(
+                0, before.term(), before.term() + 1, new Configuration(members.subList(0, 1), 1))));
+        MetadataRecord move =
+                new MetadataRecord.LearnersChanged(List.of(new MetadataRecord.LearnersChanged.LearnerChange(
+                        0,
+                        before.term() + 1,
+                        members.subList(1, 2),
+                        Optional.of(new Move(Move.Kind.REPAIR, before.configuration())))));
+
+        cluster.commit(
+                MetadataCodec.encode(new MetadataCommand(cluster.log.getLast().epoch(), List.of(fallBack, move))));
+        cluster.run(20_000);
+
+        assertThat(cluster.partition(0).term()).isGreaterThan(before.term());
+        assertThat(cluster.members(0)).hasSize(3);
     }
 }

@@ -167,6 +167,12 @@ public final class Replacement {
         if (target.members().stream().anyMatch(workers::lost) && !workers.canCommit(target)) {
             return Optional.of("the move is cancelled because another replica was lost");
         }
+        // An election can return to a retained configuration. The leader then sends nothing to the members that it
+        // lacks.
+        if (!target.members().stream()
+                .allMatch(member -> partition.configuration().contains(member) || learners.contains(member))) {
+            return Optional.of("the move is cancelled because an election has changed the members");
+        }
         return switch (move.kind()) {
             case BALANCE ->
                 Optional.of("rebalancing is cancelled because a replica was lost")
