@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,18 +59,20 @@ class CollectionRecoveryIT {
     }
 
     /** A transaction on two partitions that have one worker in common, which leads neither. */
-    private record OpenTransaction(Placement home, Placement participant, String shared) {
+    private record OpenTransaction(Placement coordinator, Placement participant, String shared) {
         List<String> commands() {
             return List.of(
                     "MULTI",
-                    "LPOP " + home.key("popped") + " 100",
+                    "LPOP " + coordinator.key("popped") + " 100",
                     "SET " + participant.key("replaced") + " text",
                     CollectionLoad.push(participant.key("created"), 1),
                     "EXEC");
         }
 
         List<String> lostWorkers() {
-            return home.workers().stream().filter(each -> !each.equals(shared)).toList();
+            return coordinator.workers().stream()
+                    .filter(each -> !each.equals(shared))
+                    .toList();
         }
     }
 
@@ -108,7 +111,10 @@ class CollectionRecoveryIT {
     void anIntentReachesALaggingReplicaInASnapshotAndIsCommittedLater() throws Exception {
         OpenTransaction open = openTransaction();
         Placement participant = open.participant();
-        StoredReplica before = stored(open.shared(), participant);
+        // A replica that was killed before its first flush is only in the log.
+        int before = stored(open.shared(), participant)
+                .map(replica -> replica.meta().generation())
+                .orElse(0);
         // More than a leader retains for a lagging follower.
         send(participant.leader(), Collections.nCopies(200, CollectionLoad.push(participant.key("long"), 1)));
         send(participant.leader(), List.of("DEL " + participant.key("deleted")));
@@ -116,11 +122,13 @@ class CollectionRecoveryIT {
         cluster.start(open.shared());
         await("a snapshot with the intent").atMost(TIMEOUT).untilAsserted(() -> {
             cluster.stop(open.shared());
-            StoredReplica after = stored(open.shared(), participant);
+            Optional<StoredReplica> after = stored(open.shared(), participant);
             cluster.start(open.shared());
-            assertThat(after.meta().generation()).isGreaterThan(before.meta().generation());
-            assertThat(after.openTransactions()).isOne();
-            after.assertPagesMatchKeys();
+            assertThat(after).hasValueSatisfying(replica -> {
+                assertThat(replica.meta().generation()).isGreaterThan(before);
+                assertThat(replica.openTransactions()).isOne();
+                replica.assertPagesMatchKeys();
+            });
         });
         open.lostWorkers().forEach(cluster::start);
         cluster.awaitHealthy(TIMEOUT);
@@ -150,16 +158,16 @@ class CollectionRecoveryIT {
         assertStoresAreClean(cluster, open.participant().workers());
     }
 
-    /** Leaves an intent at the participant, and stops the home's workers. Only its leader has logged the decision. */
+    /** Leaves an intent at the participant, and stops the coordinator's workers. Only its leader has logged the decision. */
     private OpenTransaction openTransaction() throws IOException {
         fill(ClusterUnderTest.up("collections", "--workers=5", "--partitions=" + PARTITIONS));
         cluster.awaitPreferredLeaders();
         OpenTransaction open = choosePartitions();
-        String leader = open.home().leader();
+        String leader = open.coordinator().leader();
         send(
                 leader,
                 Stream.of(
-                                open.home().key("popped"),
+                                open.coordinator().key("popped"),
                                 open.participant().key("replaced"),
                                 open.participant().key("deleted"))
                         .map(key -> CollectionLoad.push(key, key.length()))
@@ -167,7 +175,7 @@ class CollectionRecoveryIT {
         assertSameAsRedis(cluster, leader);
         await("earlier transactions end").atMost(TIMEOUT).until(() -> metric(cluster.workers(), "open") == 0);
 
-        open.home().workers().stream().skip(1).forEach(cluster::kill);
+        open.coordinator().workers().stream().skip(1).forEach(cluster::kill);
         Thread.ofVirtual()
                 .start(new FutureTask<>(() -> CollectionLoad.send(cluster.redisPort(leader), 0, open.commands())));
         await("the decision").atMost(TIMEOUT).until(() -> metric(List.of(leader), "open") == 1);
@@ -182,13 +190,13 @@ class CollectionRecoveryIT {
                 .path("partitions")
                 .forEach(each ->
                         all.add(new Placement(all.size(), each.path("replicas").findValuesAsString("worker"))));
-        for (Placement home : all) {
+        for (Placement coordinator : all) {
             for (Placement other : all) {
-                List<String> shared = home.workers().stream()
+                List<String> shared = coordinator.workers().stream()
                         .filter(other.workers()::contains)
                         .toList();
-                if (shared.size() == 1 && !shared.contains(home.leader()) && !shared.contains(other.leader())) {
-                    return new OpenTransaction(home, other, shared.getFirst());
+                if (shared.size() == 1 && !shared.contains(coordinator.leader()) && !shared.contains(other.leader())) {
+                    return new OpenTransaction(coordinator, other, shared.getFirst());
                 }
             }
         }
@@ -235,8 +243,8 @@ class CollectionRecoveryIT {
         });
     }
 
-    private StoredReplica stored(String worker, Placement placement) throws StoreOpenException {
-        return Objects.requireNonNull(
+    private Optional<StoredReplica> stored(String worker, Placement placement) throws StoreOpenException {
+        return Optional.ofNullable(
                 StoredReplica.readAll(cluster.dataDirectory(worker)).get(placement.partition()));
     }
 

@@ -82,7 +82,8 @@ final class RandomCollectionSteps {
     /** Returns a command that adds more than a thousand elements to a key, and replies with its length. */
     List<List<String>> grow() {
         time += 400;
-        return resize(type.grow);
+        // An earlier step may have replaced the key by one of another type.
+        return resize("if c('TYPE', k).ok:upper() ~= '" + type + "' then c('DEL', k) end " + type.grow);
     }
 
     /** Returns a command that removes most of the elements that {@link #grow} has just added, from all over the key. */

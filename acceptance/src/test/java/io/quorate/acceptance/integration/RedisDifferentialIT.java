@@ -65,8 +65,23 @@ class RedisDifferentialIT {
             """;
 
     /** The commands with which a step is not wrapped in a transaction, because of known differences there. */
-    private static final Set<String> UNWRAPPED =
-            Set.of("MULTI", "WATCH", "FLUSHDB", "FLUSHALL", "DBSIZE", "KEYS", "SCAN", "SCRIPT", "CLIENT", "OBJECT");
+    private static final Set<String> UNWRAPPED = Set.of(
+            "MULTI",
+            "WATCH",
+            "FLUSHDB",
+            "FLUSHALL",
+            "DBSIZE",
+            "KEYS",
+            "SCAN",
+            "SCRIPT",
+            "CLIENT",
+            "OBJECT",
+            "MEMORY",
+            "CONFIG",
+            "COMMAND",
+            "SLOWLOG",
+            "PUBSUB",
+            "ACL");
 
     private static final Pattern READS_TIME = Pattern.compile("(?i)\\b(P?TTL|P?EXPIRETIME)\\b");
     private static final Pattern TIME = Pattern.compile(":\\d{6,18}");
@@ -233,7 +248,7 @@ class RedisDifferentialIT {
         }
     }
 
-    /** Each step runs in a transaction whose home is another partition, which has to fetch the pages of the collections. */
+    /** Each step runs in a transaction whose coordinator is another partition, which has to fetch the pages of the collections. */
     @ParameterizedTest
     @EnumSource
     void transactionsAcrossPartitionsBehaveAsInRedis(CollectionCommands type) throws IOException {

@@ -54,7 +54,9 @@ class TransactionsIT {
         String items =
                 "{'op':'add','key':'one-a','add':5},{'op':'add','key':'one-b','add':5},{'op':'put','key':'one-c','value':'x','ttl':'1h'}";
         String response = atomic("first", items).body();
-        assertThat(atomic("first", items).body()).isEqualTo(response);
+        // The second follower can acknowledge at any time.
+        String acks = "\"acks\":[23],";
+        assertThat(atomic("first", items).body().replaceFirst(acks, "")).isEqualTo(response.replaceFirst(acks, ""));
 
         JsonNode results = JSON.readTree(response).path("items");
         assertThat(results)
