@@ -25,8 +25,6 @@ import io.quorate.core.replica.state.LeaderCalls;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.worker.GatewayRequest.Location;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +44,6 @@ import java.util.function.Consumer;
  * its {@link RetrySessions}, and also retries after temporary rejections and lost replies.
  */
 final class Gateway {
-    /** How long to wait for a deposed leader to report a write's outcome. */
-    private static final long DEPOSED_TIMEOUT_NANOS = 150 * Now.NANOS_PER_MILLI;
 
     private static final long RETRY_NANOS = 20 * Now.NANOS_PER_MILLI;
 
@@ -57,14 +53,6 @@ final class Gateway {
     /** How long to wait for the reply to a Redis request, which a congested link may have dropped. */
     private static final long RESEND_NANOS = 2_000 * Now.NANOS_PER_MILLI;
 
-    /** How long requests wait for the feature level to rise, after the last sign of progress. */
-    private static final long LEVEL_WAIT_NANOS = 10_000 * Now.NANOS_PER_MILLI;
-
-    private static final long LEVEL_MARGIN_NANOS = 200 * Now.NANOS_PER_MILLI;
-
-    /** A write held by a deposed leader, and when to stop waiting for the reply. */
-    private record Deposed(GatewayRequest request, long abandonAtNanos) {}
-
     private final WorkerContext context;
     private final Replicas replicas;
     private final Map<Long, GatewayRequest> requests = new LinkedHashMap<>();
@@ -72,7 +60,8 @@ final class Gateway {
     private final Deadlines deadlines = new Deadlines();
     private final InFlightLimiter inFlight;
     private final TreeMap<Long, GatewayRequest> waiting = new TreeMap<>();
-    private final Deque<Deposed> deposed = new ArrayDeque<>();
+    private final DeposedWrites deposed;
+    private final LevelWait levelWait = new LevelWait();
     private final TreeSet<String> linked = new TreeSet<>();
     private final Freshness freshness;
     private final RetrySessions sessions;
@@ -90,14 +79,12 @@ final class Gateway {
     /** The earliest time at which a waiting request is retried. */
     private long nextRetryNanos = Long.MAX_VALUE;
 
-    private String levelProblem = "No controller has reported the level to this worker yet.";
-    private long awaitsLevelUntilNanos = Long.MAX_VALUE;
-
     Gateway(WorkerContext context, Replicas replicas) {
         this.context = context;
         this.replicas = replicas;
         this.lastRequestId =
                 Bytes.utf8(context.self.disk() + "/" + context.incarnation).hash(1) >>> 2;
+        this.deposed = new DeposedWrites(context);
         this.freshness = new Freshness(context);
         this.sessions = new RetrySessions(context.self, context.incarnation);
         this.inFlight = new InFlightLimiter(context.settings.requestBytes());
@@ -115,6 +102,10 @@ final class Gateway {
 
     SlowRequests slowRequests() {
         return slowRequests;
+    }
+
+    LevelWait levelWait() {
+        return levelWait;
     }
 
     Freshness freshness() {
@@ -175,26 +166,8 @@ final class Gateway {
     private void awaitDeposed(GatewayRequest request, Location.Forwarded forwarded) {
         if (!linked.contains(forwarded.worker())) {
             finishUnknown(request);
-        } else if (request.abandonAtNanos == Long.MAX_VALUE) {
-            request.abandonAtNanos = context.nanos() + DEPOSED_TIMEOUT_NANOS;
-            deposed.add(new Deposed(request, request.abandonAtNanos));
-            context.wakeBy(request.abandonAtNanos);
-        }
-    }
-
-    private void expireDeposed() {
-        while (!deposed.isEmpty()) {
-            Deposed first = deposed.getFirst();
-            boolean waits = first.abandonAtNanos() == first.request().abandonAtNanos
-                    && requests.containsKey(first.request().requestId);
-            if (waits && first.abandonAtNanos() > context.nanos()) {
-                context.wakeBy(first.abandonAtNanos());
-                return;
-            }
-            deposed.removeFirst();
-            if (waits) {
-                finishUnknown(first.request());
-            }
+        } else {
+            deposed.add(request);
         }
     }
 
@@ -341,25 +314,12 @@ final class Gateway {
         }
     }
 
-    /** Records why the feature level is too low. While that keeps changing, the cluster is probably still starting. */
-    void levelProblem(String problem) {
-        if (!problem.equals(levelProblem)) {
-            levelProblem = problem;
-            awaitsLevelUntilNanos = context.nanos() + LEVEL_WAIT_NANOS;
-        }
-    }
-
-    /** The wait ends before the request's deadline, so that the client learns the reason. */
     private void awaitLevel(GatewayRequest request) {
         long retryAtNanos = context.nanos() + RETRY_NANOS;
-        if (retryAtNanos < Math.min(awaitsLevelUntilNanos, request.deadlineNanos - LEVEL_MARGIN_NANOS)) {
+        if (levelWait.allowsRetry(retryAtNanos, request.deadlineNanos)) {
             park(request, retryAtNanos);
         } else {
-            reject(
-                    request,
-                    Problem.NOT_READY,
-                    "Redis commands, collections and transactions across partitions need feature level "
-                            + FeatureLevel.V0_3 + ". " + levelProblem);
+            reject(request, Problem.NOT_READY, levelWait.rejection());
         }
     }
 
@@ -540,7 +500,7 @@ final class Gateway {
     void tick() {
         long now = context.nanos();
         blocked.tick();
-        expireDeposed();
+        deposed.expire(requests.keySet(), this::finishUnknown);
         GatewayRequest first = deadlines.first();
         while (first != null && first.deadlineNanos <= now) {
             finish(first, first.expired());

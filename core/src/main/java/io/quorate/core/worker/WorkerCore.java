@@ -118,7 +118,7 @@ public final class WorkerCore {
     /** Records why the cluster is below feature level 4, for the requests that are rejected meanwhile. */
     public void levelProblem(String problem, Now now) {
         context.at(now);
-        gateway.levelProblem(problem);
+        gateway.levelWait().report(problem, context.nanos());
     }
 
     public int level() {
