@@ -46,7 +46,7 @@ class TortureIT {
         Path directory = CLUSTERS.resolve("torture");
         String printed;
         try (var _ = NetworkLock.toChangeInterfaces()) {
-            printed = runWithoutViolations(directory, "--minutes=0.6", "--backup=2", "--faults=" + FAULTS);
+            printed = runWithoutViolations(directory, "--minutes=2", "--backup=2", "--faults=" + FAULTS);
         }
 
         assertThat(printed)

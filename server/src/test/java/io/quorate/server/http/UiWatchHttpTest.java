@@ -207,7 +207,7 @@ class UiWatchHttpTest {
         try (InputStream unread = response.join().body()) {
             String large = "v".repeat(1_000_000);
             int taken = 0;
-            for (long index = 11; index < 90 && isPolledAgain(); index++, taken++) {
+            for (long index = 11; index < 90 && (taken == 0 || isPolledAgain()); index++, taken++) {
                 response(first, 0, changes(index, put("k", large, index)));
             }
             assertThat(taken)

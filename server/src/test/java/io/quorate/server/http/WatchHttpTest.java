@@ -220,7 +220,7 @@ class WatchHttpTest {
         String large = "v".repeat(1_000_000);
         Record record = Record.of(Value.json(large), new Revision(3, 11), 0, Record.NEVER);
         int taken = 0;
-        for (long index = 11; index < 60 && held(0); index++, taken++) {
+        for (long index = 11; index < 60 && (taken == 0 || held(0)); index++, taken++) {
             response(0, List.of(new KeyChange.Put(Bytes.utf8("k"), record, 0, 1)), index);
         }
         assertThat(taken)
