@@ -24,8 +24,11 @@ public final class FeatureLevel {
     /** The feature level that release 0.3.0 introduces. */
     public static final int V0_3 = 4;
 
+    /** The feature level of release 0.4.0. It adds large Redis requests. */
+    public static final int V0_4 = 5;
+
     /** The feature level of this release. */
-    public static final int CURRENT = V0_3;
+    public static final int CURRENT = V0_4;
 
     /** The feature level of the previous minor release, the oldest that may run in one cluster with this one. */
     public static final int OLDEST_PEER = V0_3;

@@ -6,8 +6,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The limits of one command, transaction or script. Once a limit is exceeded, the atomic command stops and all its changes are
  * discarded. Work is counted, not timed, so that a script has the same result on every machine and in the simulation.
+ *
+ * <p>An atomic command first runs on the event loop with a <em>short</em> budget, whose limits are the constants here. If
+ * it exceeds one, it runs again as a long request (ADR 53), which only its {@link Allowance} limits.
  */
 public final class Budget {
+
+    /** What a worker grants to one long request. */
+    public interface Allowance {
+        long maxWork();
+
+        /** Reserves more memory until the request ends; returns false if there is none. */
+        boolean reserve(long bytes);
+
+        /** Whether nobody waits for the result any longer. */
+        boolean isCancelled();
+    }
+
+    /** A long request reserves memory in steps of at least this size. */
+    private static final long RESERVATION_BYTES = 1 << 20;
 
     /** The work of an atomic command's scripts. One unit of work is about the cost of one Lua instruction. */
     public static final long MAX_WORK = 3_000_000;
@@ -40,17 +57,56 @@ public final class Budget {
     public static final String READS_TOO_MUCH =
             "the values have together more than " + MAX_READ_BYTES + " bytes: read fewer at a time";
 
+    private final @Nullable Allowance allowance;
+    private final long maxWork;
+    private long spareBytes;
     private long work;
     private long readBytes;
     private long fields;
     private @Nullable String exceeded;
     private boolean isSpent;
 
+    /** Creates a short budget. */
+    public Budget() {
+        this.allowance = null;
+        this.maxWork = MAX_WORK;
+    }
+
+    public Budget(Allowance allowance) {
+        this.allowance = allowance;
+        this.maxWork = allowance.maxWork();
+    }
+
+    public boolean isShort() {
+        return allowance == null;
+    }
+
     /** Counts a script's work; returns whether it may continue. */
     public boolean charge(long units) {
-        work += Math.min(units, MAX_WORK + 1);
-        if (work > MAX_WORK) {
-            exceed("the script exceeded its budget of " + MAX_WORK + " steps");
+        work += Math.min(units, maxWork + 1);
+        if (work > maxWork) {
+            exceed("the script exceeded its budget of " + maxWork + " steps"
+                    + (isShort() ? "" : " (the setting SCRIPT_STEPS)"));
+        } else if (allowance != null && allowance.isCancelled()) {
+            exceed("the request was cancelled");
+        }
+        return exceeded == null;
+    }
+
+    /**
+     * Counts heap memory that a long request is about to hold; returns whether it may continue.
+     *
+     * @param bytes negative for memory that it no longer holds
+     */
+    public boolean retain(long bytes) {
+        spareBytes -= bytes;
+        if (spareBytes < 0 && allowance != null && exceeded == null) {
+            long more = Math.max(RESERVATION_BYTES, -spareBytes);
+            spareBytes += more;
+            if (!allowance.reserve(more)) {
+                stop("OOM the request needs more memory than the leader has free for large requests, which share a"
+                        + " third of its heap: raise that with QUORATE_JAVA_OPTS=-Xmx");
+            }
         }
         return exceeded == null;
     }
@@ -62,14 +118,14 @@ public final class Budget {
      */
     void countRead(long bytes, @Nullable CollectionType type) {
         readBytes += bytes;
-        if (readBytes > MAX_READ_BYTES) {
+        if (isShort() && readBytes > MAX_READ_BYTES) {
             exceed(type == null ? READS_TOO_MUCH : READS_TOO_MUCH + ", with " + type.pagingCommand());
         }
     }
 
     /** Counts a field or value of a stream entry; returns whether it may be returned. */
     public boolean admitField() {
-        if (++fields > MAX_FIELDS) {
+        if (isShort() && ++fields > MAX_FIELDS) {
             exceed("the stream entries have more than " + MAX_FIELDS + " fields and values: read fewer at a time");
         }
         return fields <= MAX_FIELDS;

@@ -52,7 +52,7 @@ public final class Keyspace {
     private final Context context;
     private final PartitionView partition;
     private final PageOverlay collectionPages;
-    private final Budget budget = new Budget();
+    private final Budget budget;
     private final Map<Bytes, UsedKey> usedKeys = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
     private KeyRanges cleared = KeyRanges.NONE;
@@ -64,6 +64,11 @@ public final class Keyspace {
     private long touchedBytes;
 
     public Keyspace(Context context, PartitionView partition) {
+        this(context, partition, new Budget());
+    }
+
+    public Keyspace(Context context, PartitionView partition, Budget budget) {
+        this.budget = budget;
         this.context = context;
         this.partition = partition;
         this.collectionPages = new PageOverlay(partition, budget);
