@@ -8,7 +8,10 @@ import io.quorate.core.redis.Budget;
  */
 final class Meter {
 
+    /** The limit under a short budget. */
     static final long MAX_ALLOCATED_BYTES = 64L << 20;
+
+    private static final long MAX_OBJECT_BYTES = 512L << 20;
 
     /** The size of a string or another small object, without its contents. */
     static final int OBJECT_BYTES = 48;
@@ -53,9 +56,12 @@ final class Meter {
     /** Charges for memory before it is allocated, and returns a deterministic substitute for its address. */
     int allocate(long bytes) {
         allocatedBytes += bytes;
-        if (allocatedBytes > MAX_ALLOCATED_BYTES) {
-            throw exceed("the script allocated more than " + MAX_ALLOCATED_BYTES + " bytes");
+        if (allocatedBytes > MAX_ALLOCATED_BYTES && budget.isShort()) {
+            budget.exceed("the script allocated more than " + MAX_ALLOCATED_BYTES + " bytes");
+        } else if (bytes > MAX_OBJECT_BYTES) {
+            throw exceed("the script created a string or table of more than " + MAX_OBJECT_BYTES + " bytes");
         }
+        budget.retain(bytes);
         charge(bytes / ALLOCATED_BYTES_PER_WORK);
         return firstAddress + (int) allocatedBytes;
     }
@@ -74,8 +80,9 @@ final class Meter {
         charge((long) UNWIND_WORK * levels);
     }
 
+    /** Ends the run at a limit that a long request has too. */
     Exceeded exceed(String reason) {
-        budget.exceed(reason);
+        budget.stop("ERR " + reason);
         return new Exceeded();
     }
 }

@@ -35,7 +35,7 @@ public sealed interface Change {
     record Delete(Bytes key) implements Change {}
 
     /**
-     * Stores a page of a collection. The same entry sets the collection's key. From feature level 4.
+     * Stores a page of a collection. The same entry, or staged write, sets its key. From feature level 4.
      *
      * @param record its revision is the entry's, and it never expires
      */
@@ -55,7 +55,7 @@ public sealed interface Change {
         }
     }
 
-    /** Removes an expired record. */
+    /** Removes an expired record, or a system record that has served its purpose. */
     record Expire(Space space, Bytes key) implements Change {}
 
     /**
@@ -68,7 +68,7 @@ public sealed interface Change {
 
     /**
      * Stores a record of {@link Space#SYSTEM} that adds nothing to the count of idempotency keys and sessions: an existing
-     * session, a retry record, a row of the transaction table or the notification setting.
+     * session, a retry record, a row of the transaction table, a staged part or the notification setting.
      *
      * @param record holds the state, and expires when it is no longer needed
      */

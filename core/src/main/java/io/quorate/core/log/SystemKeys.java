@@ -12,13 +12,15 @@ import java.nio.ByteBuffer;
  * The keys of {@link Space#SYSTEM}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
  * bytes: {@code 'S'}, then the term and index at which the session was opened. So has the ID of a retry record, from
  * feature level 4: {@code 'G'}, the gateway in eight bytes, and the retry session and the first atomic command in four
- * each. The ID of a transaction's record is {@code 'T'} and its row in four bytes.
+ * each. The ID of a transaction's record is {@code 'T'} and its row in four bytes. From level 5, that of a staged
+ * part is {@code 'P'} and its number in four bytes.
  */
 public final class SystemKeys {
     private static final byte SESSION = 'S';
     private static final byte RETRY = 'G';
     private static final byte TRANSACTION = 'T';
-    private static final int TRANSACTION_BYTES = 1 + Integer.BYTES;
+    private static final byte PART = 'P';
+    private static final int NUMBERED_BYTES = 1 + Integer.BYTES;
 
     private static final int SESSION_BYTES = 1 + 2 * Long.BYTES;
 
@@ -26,6 +28,9 @@ public final class SystemKeys {
 
     /** The ID of the setting for keyspace notifications, from feature level 4. */
     public static final Bytes NOTIFICATIONS = Bytes.utf8("notify-keyspace-e");
+
+    /** The ID of the {@link StagedParts}. */
+    public static final Bytes STAGED = ofPart(-1);
 
     private SystemKeys() {}
 
@@ -61,14 +66,25 @@ public final class SystemKeys {
 
     /** Returns the ID of an intent or a decision, from feature level 4. */
     public static Bytes ofTransaction(int row) {
-        return Bytes.wrap(ByteBuffer.allocate(TRANSACTION_BYTES)
-                .put(TRANSACTION)
-                .putInt(row)
-                .array());
+        return numbered(TRANSACTION, row);
+    }
+
+    public static Bytes ofPart(int number) {
+        return numbered(PART, number);
+    }
+
+    /** Whether this is the ID of a staged part, or {@link #STAGED}. */
+    public static boolean isStagingId(Bytes id) {
+        return id.length() == NUMBERED_BYTES && id.at(0) == PART;
+    }
+
+    private static Bytes numbered(byte kind, int number) {
+        return Bytes.wrap(
+                ByteBuffer.allocate(NUMBERED_BYTES).put(kind).putInt(number).array());
     }
 
     public static boolean isTransactionId(Bytes id) {
-        return id.length() == TRANSACTION_BYTES && id.at(0) == TRANSACTION;
+        return id.length() == NUMBERED_BYTES && id.at(0) == TRANSACTION;
     }
 
     public static int transactionRow(Bytes id) {
@@ -84,7 +100,7 @@ public final class SystemKeys {
      * number is limited by the gateways, and Redis clients must not exhaust the limit for other clients.
      */
     public static boolean isCounted(Space space, Bytes id) {
-        return space == Space.SYSTEM && !isRetryId(id) && !isTransactionId(id);
+        return space == Space.SYSTEM && !isRetryId(id) && id.length() != NUMBERED_BYTES;
     }
 
     public static boolean isValid(Bytes id) {
@@ -92,6 +108,7 @@ public final class SystemKeys {
                 || isSessionId(id)
                 || isRetryId(id)
                 || isTransactionId(id)
+                || isStagingId(id)
                 || id.equals(NOTIFICATIONS);
     }
 }

@@ -12,4 +12,11 @@ public sealed interface ForwardedReply {
      * @param term the highest term known to the worker
      */
     record NotLeader(long requestId, long term) implements ForwardedReply {}
+
+    /**
+     * A long request has locked the partition, and is making progress. From feature level 5.
+     *
+     * @param isRunning true if that is this request; any other is in no log, and must be sent again
+     */
+    record Busy(long requestId, boolean isRunning) implements ForwardedReply {}
 }

@@ -25,6 +25,14 @@ public interface RedisEnvironment {
         return Permissions.ALL;
     }
 
+    /** Whether the size of an atomic command shows that it should not be tried on the event loop. */
+    default boolean isLarge(AtomicCommand atomicCommand) {
+        return atomicCommand.commands().size() > Budget.MAX_KEYS
+                || (!atomicCommand.isTransaction()
+                        && atomicCommand.commands().getFirst().count() > 2 * Budget.MAX_KEYS)
+                || atomicCommand.bytes() > Budget.MAX_CHANGED_BYTES;
+    }
+
     /** Returns a seed for the random numbers of one run of a script. */
     default int randomSeed() {
         return 0;

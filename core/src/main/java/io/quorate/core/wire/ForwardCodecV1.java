@@ -30,7 +30,7 @@ import java.util.List;
  * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
  *         | RUN: request | FEED: feed | TRANSACT: partitions acks explain:flag write | STEP: round step
  *         | SCAN_WITHOUT_TRANSACTIONS: scan
- * reply   = kind:u8 requestId (NOT_LEADER: term | WATCHED_WITH_ENTRIES: outcome entries | others: outcome)
+ * reply   = kind:u8 requestId (NOT_LEADER: term | BUSY: isRunning:flag | WATCHED_WITH_ENTRIES: outcome entries | others: outcome)
  * </pre>
  */
 final class ForwardCodecV1 {
@@ -55,6 +55,7 @@ final class ForwardCodecV1 {
     private static final int FED = 7;
     private static final int STEPPED = 8;
     private static final int WATCHED_WITH_ENTRIES = 9;
+    private static final int BUSY = 10;
 
     private ForwardCodecV1() {}
 
@@ -153,6 +154,10 @@ final class ForwardCodecV1 {
         switch (reply) {
             case ForwardedReply.Replied(long requestId, ClientReply result) ->
                 writeClientReply(writer, requestId, result);
+            case ForwardedReply.Busy(long requestId, boolean isRunning) -> {
+                replyHead(writer, BUSY, requestId);
+                writer.flag(isRunning);
+            }
             case ForwardedReply.NotLeader(long requestId, long term) -> {
                 replyHead(writer, NOT_LEADER, requestId);
                 writer.nonNegative(term);
@@ -200,9 +205,11 @@ final class ForwardCodecV1 {
     static ForwardedReply readReply(ByteReader reader) {
         int kind = reader.u8();
         long requestId = reader.varint();
-        return kind == NOT_LEADER
-                ? new ForwardedReply.NotLeader(requestId, reader.nonNegative())
-                : new ForwardedReply.Replied(requestId, readClientReply(reader, kind));
+        return switch (kind) {
+            case NOT_LEADER -> new ForwardedReply.NotLeader(requestId, reader.nonNegative());
+            case BUSY -> new ForwardedReply.Busy(requestId, reader.flag());
+            default -> new ForwardedReply.Replied(requestId, readClientReply(reader, kind));
+        };
     }
 
     private static ClientReply readClientReply(ByteReader reader, int kind) {

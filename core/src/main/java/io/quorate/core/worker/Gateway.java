@@ -20,6 +20,7 @@ import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
+import io.quorate.core.replica.lock.PartitionLock;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.LeaderCalls;
 import io.quorate.core.replica.state.Origin;
@@ -353,7 +354,8 @@ final class Gateway {
         request.moveTo(new Location.Forwarded(worker, route.term()), context.nanos());
         request.forwardedNanos = context.nanos();
         if (request.isResent()) {
-            resendBy(context.nanos() + RESEND_NANOS);
+            request.resendAtNanos = context.nanos() + RESEND_NANOS + request.transferNanos();
+            resendBy(request.resendAtNanos);
         }
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
         long margin = Math.min(50, remaining / 8);
@@ -370,6 +372,26 @@ final class Gateway {
                     request,
                     context.nanos()
                             + (request.request instanceof ClientRequest.Watch ? WATCH_RETRY_NANOS : RETRY_NANOS));
+        }
+    }
+
+    /** Handles a {@link ForwardedReply.Busy}. A Redis client waits for a long request, as it would at a Redis server. */
+    void busy(long requestId, boolean isRunning) {
+        GatewayRequest request = requests.get(requestId);
+        if (request == null) {
+            return;
+        }
+        if (request.request instanceof ClientRequest.Redis) {
+            deadlines.remove(request.deadline);
+            request.extendDeadline(context.nanos(), context.settings.idempotencyMillis());
+            request.deadline = deadlines.add(request);
+        }
+        request.wasRefused = !isRunning;
+        if (isRunning) {
+            request.resendAtNanos = context.nanos() + RESEND_NANOS + request.transferNanos();
+        } else {
+            request.abandonAtNanos = Long.MAX_VALUE;
+            park(request, context.nanos() + PartitionLock.RETRY_NANOS + request.transferNanos());
         }
     }
 
@@ -393,6 +415,7 @@ final class Gateway {
                 held(request).ifPresent(partition -> freshness.observe(request, partition, response));
                 complete(request, request.withLocalTimings(response, context.now(), context.self.worker()));
             }
+            case ForwardedReply.Busy(long requestId, boolean isRunning) -> busy(requestId, isRunning);
             case ForwardedReply.NotLeader _ -> requeue(reply.requestId());
         }
     }
@@ -461,10 +484,10 @@ final class Gateway {
         nextResendNanos = Long.MAX_VALUE;
         for (GatewayRequest request : requests.values()) {
             if (request.isResent() && request.location instanceof Location.Forwarded) {
-                if (request.forwardedNanos + RESEND_NANOS <= now) {
+                if (request.resendAtNanos <= now) {
                     retryOnNextLeader(request, now);
                 } else {
-                    resendBy(Math.max(request.forwardedNanos + RESEND_NANOS, now + WATCH_RETRY_NANOS));
+                    resendBy(Math.max(request.resendAtNanos, now + WATCH_RETRY_NANOS));
                 }
             }
         }

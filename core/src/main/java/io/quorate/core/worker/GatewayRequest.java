@@ -34,12 +34,14 @@ final class GatewayRequest {
     }
 
     private static final long NANOS_PER_MICRO = 1_000;
+    private static final long TRANSFER_NANOS_PER_MIB = 100 * Now.NANOS_PER_MILLI;
 
     final long requestId;
     final ClientRequest request;
     final long receivedNanos;
-    final long deadlineNanos;
     final long bytes;
+    private final long timeoutNanos;
+    long deadlineNanos;
 
     /** The authenticated user who sent the request; empty for an anonymous client. */
     String user = "";
@@ -48,6 +50,11 @@ final class GatewayRequest {
 
     /** When the request was last forwarded. */
     long forwardedNanos;
+
+    long resendAtNanos;
+
+    /** Whether a leader has returned the request because a long one had locked the partition. */
+    boolean wasRefused;
 
     /** Whether a leader that was lost may have logged the write. */
     boolean mayBeInLog;
@@ -88,12 +95,24 @@ final class GatewayRequest {
         this.request = request;
         this.receivedNanos = receivedNanos;
         this.movedNanos = receivedNanos;
-        this.deadlineNanos = deadlineNanos;
+        this.timeoutNanos = deadlineNanos - receivedNanos;
         this.bytes = switch (request) {
             case ClientRequest.Write(WriteRequest write) -> EntrySizes.of(write.commands());
             case ClientRequest.Redis(RedisBatch batch) -> batch.bytes();
             default -> 0;
         };
+        this.deadlineNanos = deadlineNanos + (request instanceof ClientRequest.Redis ? transferNanos() : 0);
+    }
+
+    /** The time that a slow link needs for the request; 0 unless it is large. */
+    long transferNanos() {
+        return (bytes >> 20) * TRANSFER_NANOS_PER_MIB;
+    }
+
+    /** Restarts the timeout. Retries must still end well before the request's retry records expire. */
+    void extendDeadline(long nowNanos, long recordTtlMillis) {
+        long latestNanos = receivedNanos + recordTtlMillis / 2 * Now.NANOS_PER_MILLI;
+        deadlineNanos = Math.max(deadlineNanos, Math.min(latestNanos, nowNanos + timeoutNanos + 2 * transferNanos()));
     }
 
     void moveTo(Location next, long nowNanos) {
@@ -239,6 +258,11 @@ final class GatewayRequest {
         if (location instanceof Location.Waiting && !mayBeInLog) {
             if (lastRejection.isPresent()) {
                 return new ClientReply.Executed(lastRejection.get());
+            }
+            if (wasRefused) {
+                return request.rejected(
+                        Problem.OVERLOADED,
+                        "a long Redis request kept partition " + partition + " locked until the deadline");
             }
             String cause = partition < 0
                     ? "this worker has not received the partition map from a controller"

@@ -109,7 +109,14 @@ final class RedisBatchMerger {
             from = to;
         }
         if (answered < parts.size()) {
-            submit(user, parts.subList(answered, parts.size()));
+            // A long request before them may have outlasted their deadlines.
+            long earliestNanos = context.nanos() + context.settings.stallNanos();
+            submit(
+                    user,
+                    parts.subList(answered, parts.size()).stream()
+                            .map(part -> new Pending(
+                                    part.requestId(), part.request(), Math.max(part.deadlineNanos(), earliestNanos)))
+                            .toList());
         }
     }
 

@@ -24,6 +24,7 @@ import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.replica.state.WorkerContext;
@@ -319,6 +320,12 @@ public final class WorkerCore {
         replicas.find(partition)
                 .flatMap(ReplicaRoles::leader)
                 .ifPresent(leader -> leader.expired(logTimeMillis, expiries));
+    }
+
+    /** The task of an {@link Effect.RunTask} ended. */
+    public void taskEnded(int partition, LongTask task, Now now) {
+        context.at(now);
+        replicas.find(partition).flatMap(ReplicaRoles::leader).ifPresent(leader -> leader.taskEnded(task));
     }
 
     /** Starts a checkpoint unless one is running. */

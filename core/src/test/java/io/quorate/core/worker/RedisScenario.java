@@ -101,13 +101,17 @@ abstract class RedisScenario {
         List<Reply> replies = new ArrayList<>();
         while (replies.size() < lines.length) {
             send(database, List.of(lines).subList(replies.size(), lines.length).toArray(String[]::new));
-            run("settle");
-            for (int waits = 0; waits < 20 && isPending(); waits++) {
-                run("wait 10ms", "settle");
-            }
+            awaitReply();
             replies.addAll(done().replies());
         }
         return text(replies);
+    }
+
+    void awaitReply() {
+        run("settle");
+        for (int waits = 0; waits < 500 && isPending(); waits++) {
+            run("wait 10ms", "settle");
+        }
     }
 
     /** The cluster stores the response to a request ID that it did not issue under the empty name. */

@@ -119,11 +119,11 @@ final class ScenarioWorker {
         core = new WorkerCore(
                 member, incarnation, settings, Rules.STANDARD, disk.lastSequence(), disk.recover(), now());
         core.attach(new RedisEnvironment() {
-            // The sweeper needs the notification setting, which scenarios should not have to wait for.
+            // A new leader needs these records, which scenarios should not have to wait for.
             @Override
             public Optional<Stored> readNow(int partition, Space space, Bytes key) {
                 return Optional.of(key)
-                        .filter(SystemKeys.NOTIFICATIONS::equals)
+                        .filter(List.of(SystemKeys.NOTIFICATIONS, SystemKeys.STAGED)::contains)
                         .map(_ -> new Stored(disk.read(partition, space, key)));
             }
         });
@@ -140,7 +140,7 @@ final class ScenarioWorker {
         disk.crash();
     }
 
-    /** Holds back loads, installations of snapshots, or all work on the store. */
+    /** Holds back loads, installations of snapshots, all work on the store, or the memory of long requests. */
     void hold(String what) {
         holding.add(what);
     }
@@ -303,6 +303,11 @@ final class ScenarioWorker {
                 disk.write(flush.meta(), flush.table().cleared(), flush.table().sorted());
                 act(running -> running.flushed(partition, flush.table(), now()));
             }
+            case Effect.RunTask run -> {
+                run.task().run(new ScenarioHost(disk, partition, !holding.contains("memory")));
+                act(running -> running.taskEnded(partition, run.task(), now()));
+            }
+            case Effect.ReleaseTask _ -> {}
             case Effect.OpenSnapshot opened -> {
                 open.put(opened.transfer(), chunks(disk.content(partition)));
                 readChunk(partition, opened.transfer());

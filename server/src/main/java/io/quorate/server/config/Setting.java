@@ -94,6 +94,12 @@ public enum Setting {
             "Seconds of silence after which a worker probes a Redis connection, which it closes after as many again.",
             WORKER,
             CLUSTER),
+    SCRIPT_STEPS(
+            new IntRange(3_000_000, 999_999_999),
+            "500000000",
+            "Work after which a Redis script is stopped and rolled back. A step is about one Lua instruction.",
+            WORKER,
+            CLUSTER),
     ALLOW_FLUSH(
             new Bool(), "no", "Whether Redis clients may delete all keys with FLUSHALL and FLUSHDB.", WORKER, CLUSTER),
     ADVERTISE_PEER(

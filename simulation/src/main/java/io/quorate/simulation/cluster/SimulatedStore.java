@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.table.ScannedPage;
 import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.StateKey;
@@ -27,6 +28,7 @@ final class SimulatedStore {
     private final Timeline time;
     private final Map<String, List<Map<StateKey, Record>>> open = new TreeMap<>();
     private final Map<Integer, Map<StateKey, Record>> staged = new TreeMap<>();
+    private final List<LongTask> tasks = new ArrayList<>();
     private long busyUntilNanos;
 
     SimulatedStore(SimulatedWorker worker, SimulatedCluster cluster) {
@@ -42,6 +44,7 @@ final class SimulatedStore {
     void stop() {
         open.clear();
         staged.clear();
+        tasks.clear();
     }
 
     void load(Effect.Load load) {
@@ -133,6 +136,8 @@ final class SimulatedStore {
                 Expiries found = disk.expired(partition, find.logTimeMillis(), find.limit());
                 worker.submit(core -> core.expired(partition, find.logTimeMillis(), found, worker.now()));
             }
+            case Effect.RunTask run -> start(partition, run.task());
+            case Effect.ReleaseTask release -> tasks.remove(release.task());
             case Effect.OpenBackupSnapshot _ -> {}
             case Effect.Digest digest -> {
                 long hash = disk.content(partition).hashCode();
@@ -140,6 +145,21 @@ final class SimulatedStore {
                         core -> core.digested(partition, digest.comparison(), digest.index(), hash, worker.now()));
             }
         }
+    }
+
+    /** The task reads the store at one time, and ends at a later one. */
+    private void start(int partition, LongTask task) {
+        tasks.add(task);
+        worker.whileAlive(time.random().nextLong(MAX_SLOW_LOAD_NANOS / 10), () -> {
+            if (isCorrupted(partition)) {
+                worker.submit(core -> core.corrupted(partition, worker.now()));
+            } else if (tasks.contains(task)) {
+                task.run(new SimulatedTaskHost(worker.disk(), partition));
+            }
+            worker.whileAlive(
+                    time.random().nextLong(MAX_SLOW_LOAD_NANOS / 10),
+                    () -> worker.submit(core -> core.taskEnded(partition, task, worker.now())));
+        });
     }
 
     /** Switches to the new state in one atomic write. */

@@ -17,6 +17,7 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.SpaceUse;
+import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,9 +88,12 @@ public final class Interpreter {
                         ? flush()
                         : direct(atomicCommand.commands().getFirst());
         // With the earlier replies to its request, it must fit into one frame.
-        if (Reply.size(reply) > Budget.MAX_READ_BYTES + (long) Budget.MAX_ELEMENTS * Reply.HEADER_BYTES) {
+        long replyBytes = Reply.size(reply);
+        if (keyspace.budget().isShort()
+                && replyBytes > Budget.MAX_READ_BYTES + (long) Budget.MAX_ELEMENTS * Reply.HEADER_BYTES) {
             keyspace.budget().exceed("the reply has more than " + Budget.MAX_READ_BYTES + " bytes");
         }
+        keyspace.budget().retain(replyBytes);
         return keyspace.budget().isExceeded() ? keyspace.budget().failure() : reply;
     }
 
@@ -111,17 +115,31 @@ public final class Interpreter {
         isCompound = true;
         List<Reply> replies = new ArrayList<>(atomicCommand.commands().size());
         for (Arguments command : atomicCommand.commands()) {
-            if (keyspace.touchedBytes() > Budget.MAX_TOUCHED_BYTES) {
+            if (keyspace.budget().isShort() && keyspace.touchedBytes() > Budget.MAX_TOUCHED_BYTES) {
                 keyspace.budget()
                         .exceed("the commands of a transaction can process at most " + Budget.MAX_TOUCHED_BYTES
                                 + " bytes");
             }
-            if (keyspace.budget().isExceeded()) {
+            if (!keyspace.budget().charge(0)) {
                 break;
             }
             replies.add(direct(command));
         }
         return new Reply.Array(replies);
+    }
+
+    /** Whether all keys that the atomic command has used are in its scope. */
+    public boolean hasStayedInPartition() {
+        for (UsedKey used : keyspace.usedKeys()) {
+            if (!scope.isInPartition().test(used.storedKey())) {
+                return false;
+            }
+            if (database > 0) {
+                // Its other keys have the same hash tag.
+                break;
+            }
+        }
+        return true;
     }
 
     /** The work that the atomic command has cost its worker. */

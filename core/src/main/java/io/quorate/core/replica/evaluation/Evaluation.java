@@ -10,6 +10,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import java.util.Optional;
 
@@ -78,6 +79,13 @@ public final class Evaluation {
             case Command.OpenSession _, Command.Clear _ ->
                 throw new IllegalArgumentException("the command applies to a partition, not to a key");
         };
+    }
+
+    /** Returns the change that an unconditional put or delete makes. */
+    public Change changeOf(Command write, Optional<Record> current) {
+        return of(write, current) instanceof Result.Store store
+                ? new Change.Put(write.key(), store.record())
+                : new Change.Delete(write.key());
     }
 
     private static Result conditionFailed(Optional<Record> current) {

@@ -21,6 +21,7 @@ public final class BackupStream {
     private final Replica replica;
     private final WorkerContext context;
     private final Lease lease;
+    private final StagedWrites staged;
     private long lastEmitted;
 
     /** The latest round for which the position is fixed. */
@@ -29,7 +30,8 @@ public final class BackupStream {
     /** The applied position when the worker heard of that round; null if this leader cannot answer it. */
     private @Nullable LogPosition cut;
 
-    BackupStream(Replica replica, WorkerContext context, Lease lease) {
+    BackupStream(Replica replica, WorkerContext context, Lease lease, StagedWrites staged) {
+        this.staged = staged;
         this.replica = replica;
         this.context = context;
         this.lease = lease;
@@ -62,7 +64,9 @@ public final class BackupStream {
     void fixPosition(boolean isEstablished) {
         if (context.round().isAfter(round)) {
             round = context.round();
-            cut = isEstablished ? replica.table().applied() : null;
+            cut = isEstablished && context.rules.isRestorable(staged.isWhole())
+                    ? replica.table().applied()
+                    : null;
         }
     }
 

@@ -88,7 +88,7 @@ public final class ExpirySweeper {
     /** Starts a search if a record may have expired. Called only on an established leader. */
     void tick() {
         boolean awaitsCommit = replica.table().applied().index() < notBeforeIndex;
-        if (searching || awaitsCommit || nextMillis == Record.NEVER) {
+        if (searching || awaitsCommit || leader.partitionLock().isHeld() || nextMillis == Record.NEVER) {
             return;
         }
         long logTime = openEntry.logTimeMillis();
@@ -119,6 +119,10 @@ public final class ExpirySweeper {
 
     /** Handles the result of a search. */
     void found(long logTimeMillis, Expiries expiries) {
+        if (leader.partitionLock().isHeld()) {
+            searchAgain();
+            return;
+        }
         Optional<KeyspaceEvents> events = expiries.due().isEmpty()
                 ? Optional.of(KeyspaceEvents.NONE)
                 : notifications.readOrLoad(this::searchAgain);
@@ -166,9 +170,7 @@ public final class ExpirySweeper {
             if (found.isPresent() && found.get().expiredAt(openEntry.logTimeMillis())) {
                 openEntry.makeRoomFor(List.of(), Optional.of(id));
                 Value replies = found.get().value();
-                openEntry.add(new Change.PutSystem(
-                        id,
-                        Record.of(replies, openEntry.revision(), openEntry.logTimeMillis(), keepsRetriesUntilMillis)));
+                openEntry.putSystem(id, replies.bytes(), keepsRetriesUntilMillis);
                 bytes += replies.bytes().length();
             }
         }

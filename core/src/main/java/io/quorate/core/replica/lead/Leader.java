@@ -24,10 +24,12 @@ import io.quorate.core.replica.catchup.WriteTracer;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.lock.PartitionLock;
 import io.quorate.core.replica.poll.Feeds;
 import io.quorate.core.replica.poll.Watches;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.LeaderComponent;
+import io.quorate.core.replica.state.LongTask;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.Responder;
@@ -56,6 +58,7 @@ import java.util.List;
  *     detects a lost quorum.
  * <li>Writes: each is a {@link PipelineRequest}, which {@link WriteEvaluator} or {@link RedisEvaluator} evaluates into the {@link OpenEntry}.
  *     {@link WriteResponder} waits for further acknowledgments, and {@link Waiters} orders blocking commands.
+ *     {@link LongRequests} runs what is too large for the event loop or for one entry.
  * <li>Reads: {@link Reads}, {@link Scans}, {@link Watches} and {@link Feeds} use the {@link Lease} to prove that no other leader
  *     exists.
  * <li>Transactions across partitions: the {@link Coordinator} decides those whose first key is here, the {@link Participant}
@@ -80,6 +83,8 @@ public final class Leader {
     private final StallDetector stall;
     private final WriteEvaluator writes;
     private final RedisEvaluator redis;
+    private final StagedWrites staged;
+    private final LongRequests longRequests;
     private final Scans scans;
     private final Watches watches;
     private final Feeds feeds;
@@ -108,6 +113,7 @@ public final class Leader {
         this.replicator = add(new Replicator(replica, context, term, tracer));
         this.responder = add(new WriteResponder(context, term, replica.responder(), tracer));
         this.lease = add(new Lease(replica, context, term));
+        this.stall = add(new StallDetector(replica, context, lease));
         this.shared = new LeaderContext(
                 replica,
                 context,
@@ -115,21 +121,25 @@ public final class Leader {
                 openEntry,
                 lease,
                 add(new Locks(replica.partition, context)),
+                add(new PartitionLock(replica, context, stall::isStalled)),
                 add(new PendingLoads(replica)),
                 add(new CommitQueue(replica)));
-        this.stall = add(new StallDetector(replica, context, lease));
+
         WriteLimits limits = new WriteLimits(shared, stall, responder);
         NotificationSetting notifications = new NotificationSetting(shared);
         this.transactionLog = new TransactionLog(openEntry);
         this.coordinator = add(new Coordinator(shared, transactionLog));
         this.participant = add(new Participant(shared, limits, transactionLog));
         this.writes = new WriteEvaluator(shared, limits, responder);
-        this.redis = new RedisEvaluator(shared, limits, notifications, coordinator);
+        this.watches = new Watches(replica, context, lease, barrier);
+        this.staged = add(new StagedWrites(shared, watches));
+        this.longRequests = add(new LongRequests(shared, staged, limits));
+        this.redis = new RedisEvaluator(shared, limits, notifications, coordinator, longRequests);
         this.reads = add(new Reads(shared));
         this.scans = new Scans(shared, reads);
-        this.watches = new Watches(replica, context, lease, barrier);
+
         this.feeds = new Feeds(replica, context, lease);
-        this.backupStream = new BackupStream(replica, context, lease);
+        this.backupStream = new BackupStream(replica, context, lease, staged);
         this.sweeper = new ExpirySweeper(shared, notifications);
         this.barrierQueue = add(new BarrierQueue(replica, context));
         components.addAll(List.of(redis.waiters(), watches.polls(), feeds.polls()));
@@ -144,6 +154,7 @@ public final class Leader {
     public void start() {
         replica.transactions().load();
         openEntry.add(new Change.Barrier());
+        staged.inherit();
         flush();
         establishIfReady();
     }
@@ -253,6 +264,10 @@ public final class Leader {
         sweeper.found(logTimeMillis, expiries);
     }
 
+    public void taskEnded(LongTask task) {
+        longRequests.taskEnded(task);
+    }
+
     /** Appends an entry at which the replicas compare their states. */
     public void checksum(long comparison) {
         openEntry.add(new Change.Checksum(comparison));
@@ -298,7 +313,7 @@ public final class Leader {
             context.reports.changed(replica.partition);
             context.emit(new Effect.ReportNow());
         }
-        if (established && !isServing && replica.transactions().load()) {
+        if (established && !isServing && replica.transactions().load() && staged.isLoaded()) {
             isServing = true;
             inheritTransactions();
             barrierQueue.release(this::handleRequest);

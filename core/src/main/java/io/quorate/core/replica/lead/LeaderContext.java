@@ -5,6 +5,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.lock.PartitionLock;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 
@@ -16,6 +17,7 @@ record LeaderContext(
         OpenEntry openEntry,
         Lease lease,
         Locks locks,
+        PartitionLock partitionLock,
         PendingLoads loads,
         CommitQueue commits) {
     /** The leader accepts no request before this is known. */

@@ -1,8 +1,6 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Record;
-import io.quorate.api.Value;
-import io.quorate.core.log.Change;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -68,10 +66,7 @@ final class NotificationSetting {
     long update(KeyspaceEvents events) {
         if (events.supersedes(Objects.requireNonNull(current))) {
             openEntry.makeRoomFor(List.of(), Optional.of(SystemKeys.NOTIFICATIONS));
-            Value value = Value.raw(RedisCodecV1.encode(events), "");
-            openEntry.add(new Change.PutSystem(
-                    SystemKeys.NOTIFICATIONS,
-                    Record.of(value, openEntry.revision(), openEntry.logTimeMillis(), Record.NEVER)));
+            openEntry.putSystem(SystemKeys.NOTIFICATIONS, RedisCodecV1.encode(events), Record.NEVER);
             current = events;
         }
         return openEntry.lastAssignedIndex();

@@ -174,6 +174,11 @@ final class OpenEntry {
         merge(replaceableRows, id, new Change.PutSystem(id, record(content)));
     }
 
+    /** Adds a system record, which the open entry must not have changed yet. */
+    void putSystem(Bytes id, Bytes content, long expiresMillis) {
+        add(new Change.PutSystem(id, Record.of(Value.raw(content, ""), revision(), logTimeMillis(), expiresMillis)));
+    }
+
     private Record record(Bytes content) {
         return Record.of(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER);
     }

@@ -114,10 +114,15 @@ final class Participant implements LeaderComponent {
 
         @Override
         void reject(Problem problem, String detail) {
+            refused();
+            super.reject(problem, detail);
+        }
+
+        @Override
+        void refused() {
             if (isQueued) {
                 queued.remove(request.id());
             }
-            super.reject(problem, detail);
         }
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class PipelineRequest implements CommitQueue.Listener {
     final Origin origin;
-    final long deadlineNanos;
+    long deadlineNanos;
     final RequestView view;
 
     /** Set if the keys are in several partitions. */
@@ -48,13 +48,24 @@ abstract class PipelineRequest implements CommitQueue.Listener {
     /** Called when the request ends, or waits for more than its own reads and its turn. It may be called again. */
     void yielded() {}
 
+    /** Called before the request is returned to its gateway, because a long request has the partition. */
+    void refused() {}
+
     /** Starts the request, or continues it after a wait. */
     final void run() {
         if (leader.term().hasEnded()) {
             giveBack();
-            return;
+        } else if (leader.partitionLock().isHeld()) {
+            refused();
+            leader.partitionLock().refuse(origin);
+            end();
+        } else {
+            proceed(evaluate());
         }
-        Next next = evaluate();
+    }
+
+    /** Continues with the result of an evaluation. */
+    final void proceed(Next next) {
         if (!(next instanceof Next.Load) || view.remote().hasMisses()) {
             view.discardLoaded();
         }

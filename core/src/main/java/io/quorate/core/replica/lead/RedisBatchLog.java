@@ -2,23 +2,20 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.api.Lifetime;
-import io.quorate.api.Limits;
 import io.quorate.api.Record;
-import io.quorate.api.Value;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RetryRecord;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.evaluation.Evaluation;
+import io.quorate.core.replica.evaluation.StoredReplies;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.wire.RedisCodecV1;
 import java.util.ArrayList;
@@ -40,12 +37,6 @@ import org.jspecify.annotations.Nullable;
  * taken.
  */
 final class RedisBatchLog {
-
-    /** A larger reply is not stored, because it might not fit into the entry. */
-    private static final long MAX_STORED_REPLY_BYTES = Limits.MAX_VALUE_BYTES + (64 << 10);
-
-    private static final Reply NOT_STORED =
-            Errors.failure("UNKNOWN the command was applied, but its reply was too large to be stored for a retry");
 
     private final OpenEntry openEntry;
     private final WorkerContext context;
@@ -175,15 +166,19 @@ final class RedisBatchLog {
         changedBytes += keyspace.changedBytes();
     }
 
+    /** Adds the reply of a long request, whose changes and last record end in this entry. */
+    void addLogged(Reply reply, long index, boolean hasPublished) {
+        replies.add(reply);
+        isLast = true;
+        lastIndex = index;
+        publishedIndex = hasPublished ? index : 0;
+    }
+
     private void write(UsedKey used, RequestView view) {
         Command write = used.write();
-        boolean keepsTtl = write instanceof Command.Put put && put.lifetime() instanceof Lifetime.Keep;
-        Optional<Record> before = keepsTtl ? view.read(Space.KEYS, write.key()) : Optional.empty();
+        Optional<Record> before = Evaluation.isBlind(write) ? Optional.empty() : view.read(Space.KEYS, write.key());
         Change change =
-                view.remote().evaluation(write.key(), openEntry.evaluation()).of(write, before)
-                                instanceof Evaluation.Result.Store store
-                        ? new Change.Put(write.key(), store.record())
-                        : new Change.Delete(write.key());
+                view.remote().evaluation(write.key(), openEntry.evaluation()).changeOf(write, before);
         if (view.remote().take(change)) {
             return;
         }
@@ -233,17 +228,12 @@ final class RedisBatchLog {
             return;
         }
         List<Reply> stored = replies.subList(recorded, end);
-        if (replyBytes > MAX_STORED_REPLY_BYTES) {
-            stored = stored.stream()
-                    .map(reply -> Reply.size(reply) > MAX_STORED_REPLY_BYTES ? NOT_STORED : reply)
-                    .toList();
+        if (replyBytes > StoredReplies.MAX_BYTES) {
+            stored = stored.stream().map(StoredReplies::of).toList();
         }
         Bytes encoded = RedisCodecV1.encode(
                 new RetryRecord(request.attempt().orElseThrow().sequence(), isLast, publishedIndex > 0, stored));
-        long now = openEntry.logTimeMillis();
-        Record record = Record.of(
-                Value.raw(encoded, ""), openEntry.revision(), now, now + context.settings.idempotencyMillis());
-        openEntry.add(new Change.PutSystem(recordId(), record));
+        openEntry.putSystem(recordId(), encoded, openEntry.logTimeMillis() + context.settings.idempotencyMillis());
         lastIndex = openEntry.index();
         recordedUpTo(end);
     }

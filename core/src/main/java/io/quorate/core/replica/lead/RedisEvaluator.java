@@ -3,6 +3,7 @@ package io.quorate.core.replica.lead;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -14,11 +15,11 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.redis.command.LeaderCommands;
 import io.quorate.core.replica.catchup.LeaderTerm;
+import io.quorate.core.replica.evaluation.LongEvaluation;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.RedisScheduler;
@@ -59,9 +60,6 @@ final class RedisEvaluator {
     /** An atomic command that lacks pages may exceed its budget this often, because each round loads one level of a tree. */
     private static final int MAX_PAGE_ROUNDS = 8;
 
-    private static final Reply PAGE_LOST = Errors.failure(
-            "ERR a page of a collection is missing; nothing was changed. Delete the key, or restore it from a backup");
-
     private final class PendingBatch extends PipelineRequest {
         final RedisBatch request;
         final Interpreter.Scope scope;
@@ -79,6 +77,9 @@ final class RedisEvaluator {
 
         /** The earlier rounds that exceeded the budget, which the missing records may have caused. */
         int exceededRounds;
+
+        /** Whether the first atomic command has exceeded a short budget. */
+        boolean isLong;
 
         PendingBatch(
                 Origin origin,
@@ -157,13 +158,19 @@ final class RedisEvaluator {
     private final WriteLimits limits;
     private final NotificationSetting notifications;
     private final Coordinator coordinator;
+    private final LongRequests longRequests;
     private final Waiters waiters;
     private final Predicate<Bytes> isOwn;
     private final List<Runnable> held = new ArrayList<>();
     private @Nullable PendingBatch exclusive;
 
     RedisEvaluator(
-            LeaderContext leader, WriteLimits limits, NotificationSetting notifications, Coordinator coordinator) {
+            LeaderContext leader,
+            WriteLimits limits,
+            NotificationSetting notifications,
+            Coordinator coordinator,
+            LongRequests longRequests) {
+        this.longRequests = longRequests;
         this.coordinator = coordinator;
         this.leader = leader;
         this.replica = leader.replica();
@@ -205,6 +212,10 @@ final class RedisEvaluator {
     }
 
     private Optional<PendingBatch> admit(Origin origin, RedisBatch request, long deadlineNanos) {
+        if (leader.partitionLock().isHeld()) {
+            leader.partitionLock().refuse(origin);
+            return Optional.empty();
+        }
         RedisScheduler scheduler = mayBeLong(request) ? context.longBatches : context.shortBatches;
         int waiting = leader.lease().waiting() + leader.commits().size() + held.size() + scheduler.waiting();
         int reading =
@@ -292,6 +303,10 @@ final class RedisEvaluator {
         if (!isReplayed || log.replies().isEmpty()) {
             return wait.isPresent() ? wait.get() : load(batch);
         }
+        return finish(batch, log);
+    }
+
+    private Next finish(PendingBatch batch, RedisBatchLog log) {
         if (batch.transaction != null) {
             batch.transaction.decide();
         }
@@ -321,6 +336,24 @@ final class RedisEvaluator {
             }
             return Optional.empty();
         }
+        boolean isLong = (batch.isLong && log.replies().isEmpty())
+                || (allowsLong(batch) && context.redis().isLarge(log.next()));
+        if (!isLong) {
+            return evaluateShort(batch, log, events);
+        }
+        var input = new LongEvaluation.Input(
+                request, batch.scope, events, Errors.of(Problem.MISDIRECTED, leader.misdirected()));
+        return batch.view.hasMisses()
+                ? Optional.empty()
+                : Optional.of(longRequests.next(batch, input, log, () -> finish(batch, log)));
+    }
+
+    private boolean allowsLong(PendingBatch batch) {
+        return batch.transaction == null && context.level() >= FeatureLevel.V0_4;
+    }
+
+    private Optional<Next> evaluateShort(PendingBatch batch, RedisBatchLog log, KeyspaceEvents events) {
+        RedisBatch request = batch.request;
         Keyspace keyspace = keyspace(request, events, batch.view);
         Interpreter interpreter = new Interpreter(keyspace, batch.scope);
         AtomicCommand atomicCommand = log.next();
@@ -338,9 +371,13 @@ final class RedisEvaluator {
         }
         batch.scheduler.charge(interpreter.work());
 
-        if (batch.transaction == null && !ownsKeysOf(keyspace)) {
+        if (batch.transaction == null && !interpreter.hasStayedInPartition()) {
             log.add(Errors.of(Problem.MISDIRECTED, leader.misdirected()));
             return Optional.empty();
+        }
+        if (keyspace.budget().isSpent() && allowsLong(batch)) {
+            batch.isLong = log.replies().isEmpty();
+            return Optional.of(new Next.AwaitTurn(Runnable::run));
         }
         boolean hasMissedPage = keyspace.collectionPages().hasMissed();
         Optional<Next> wait = batch.view.hasMisses() ? Optional.empty() : lockWait(batch, keyspace);
@@ -355,7 +392,7 @@ final class RedisEvaluator {
         } else if (batch.view.hasMisses()) {
             batch.exceededRounds += isSpent ? 1 : 0;
         } else if (hasMissedPage) {
-            log.add(PAGE_LOST);
+            log.add(LongEvaluation.PAGE_LOST);
         } else if (!context.diskSpace().admits(interpreter.spaceUse()) && keyspace.storesValues()) {
             log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
         } else if (request.attempt().isPresent()) {
@@ -364,19 +401,6 @@ final class RedisEvaluator {
             log.add(reply);
         }
         return Optional.empty();
-    }
-
-    private boolean ownsKeysOf(Keyspace keyspace) {
-        for (UsedKey used : keyspace.usedKeys()) {
-            if (!leader.owns(used.storedKey())) {
-                return false;
-            }
-            if (keyspace.context().database() > 0) {
-                // Its other keys have the same hash tag.
-                break;
-            }
-        }
-        return true;
     }
 
     /**

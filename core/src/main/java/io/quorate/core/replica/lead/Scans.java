@@ -12,6 +12,7 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.lock.PartitionLock;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
@@ -44,6 +45,7 @@ final class Scans {
     private final Lease lease;
     private final Reads reads;
     private final OpenEntry openEntry;
+    private final PartitionLock partitionLock;
 
     private int inFlight;
 
@@ -54,6 +56,7 @@ final class Scans {
         this.lease = leader.lease();
         this.reads = reads;
         this.openEntry = leader.openEntry();
+        this.partitionLock = leader.partitionLock();
     }
 
     void scan(Origin origin, ScanRequest request, boolean avoidsTransactions, long deadlineNanos) {
@@ -79,6 +82,11 @@ final class Scans {
     private void readPage(PendingScan scan) {
         if (term.hasEnded()) {
             notLeader(scan);
+            return;
+        }
+        if (partitionLock.isHeld()) {
+            inFlight--;
+            partitionLock.refuse(scan.origin());
             return;
         }
         if (scan.avoidsTransactions()

@@ -263,7 +263,7 @@ final class Waiters implements LeaderComponent {
 
     /** Wakes the waiters whose keys are ready, and starts the attempts whose turn it is. */
     void serve() {
-        for (int visits = 0; !due.isEmpty(); visits++) {
+        for (int visits = 0; !due.isEmpty() && !leader.partitionLock().isHeld(); visits++) {
             if (visits == MAX_VISITS) {
                 context.touch(replica.partition);
                 context.wakeBy(context.nanos());
@@ -286,6 +286,10 @@ final class Waiters implements LeaderComponent {
     }
 
     private void check(Queue queue, RequestView view) {
+        if (leader.partitionLock().isHeld()) {
+            queue.isLoading = false;
+            return;
+        }
         List<Waiter> ready = queue.sleeping.isEmpty() ? List.of() : findReady(queue, view);
         queue.isLoading = view.hasMisses();
         queue.isStale = queue.isLoading;

@@ -42,6 +42,9 @@ public final class Watches {
     /** A waiting watch gets a progress response once it has skipped more than the retained bytes divided by this. */
     private static final int SKIPPED_DIVISOR = 4;
 
+    /** How long a staged write waits for a watch to poll again. */
+    public static final long PATIENCE_NANOS = 500 * Now.NANOS_PER_MILLI;
+
     private final class Waiting extends LongPolls.Poll {
         final WatchRequest request;
 
@@ -88,6 +91,11 @@ public final class Watches {
     private final long barrier;
     private final LongPolls polls;
 
+    /** The watches that have had a response and have not polled again, and until when they may. */
+    private int expectedPolls;
+
+    private long expectedUntilNanos = Long.MIN_VALUE;
+
     /** @param barrier the first entry of the leader's term */
     public Watches(Replica replica, WorkerContext context, Lease lease, long barrier) {
         this.replica = replica;
@@ -101,7 +109,13 @@ public final class Watches {
         return polls;
     }
 
+    /** Whether a watch is about to poll again, and could lose its position if large entries were applied first. */
+    public boolean expectsPolls() {
+        return expectedPolls > 0 && context.nanos() < expectedUntilNanos;
+    }
+
     public void watch(Origin origin, WatchRequest request, long deadlineNanos) {
+        expectedPolls = Math.max(0, expectedPolls - 1);
         if (request.after().isEmpty()) {
             respond(origin, List.of(), replica.table().applied().index());
             return;
@@ -252,6 +266,8 @@ public final class Watches {
     }
 
     private void respond(Origin origin, List<Found> found, Revision upTo) {
+        expectedPolls = expectsPolls() ? expectedPolls + 1 : 1;
+        expectedUntilNanos = context.nanos() + PATIENCE_NANOS;
         var changes = new WatchOutcome.Changes(found.stream().map(Found::change).toList(), upTo, context.self.worker());
         List<Revision> entries = found.stream()
                         .allMatch(each -> each.entry().equals(each.change().revision()))

@@ -359,4 +359,24 @@ public interface Rules {
     default List<Integer> lockOrder(List<Integer> ascending, int coordinator) {
         return ascending;
     }
+
+    /** Whether other requests stay out of a partition while a long request reads it or changes it. */
+    default boolean longRequestsLockThePartition() {
+        return true;
+    }
+
+    /** Whether a large write is decided only once all of its parts are in the log. */
+    default boolean decidesAfterStaging() {
+        return true;
+    }
+
+    /** Whether a new leader finishes or discards the large write of its predecessor. */
+    default boolean inheritsStagedParts() {
+        return true;
+    }
+
+    /** Whether a position may be part of a restore point, which must not divide a large write. */
+    default boolean isRestorable(boolean isWhole) {
+        return isWhole;
+    }
 }

@@ -95,6 +95,12 @@ public sealed interface Effect {
     /** Find at most {@code limit} records that have expired by that log time, then call {@code WorkerCore.expired}. */
     record FindExpired(int partition, long logTimeMillis, int limit) implements StoreWork {}
 
+    /** Start the task on a thread of its own, and call {@code WorkerCore.taskEnded} when it ends or finds corrupted data. */
+    record RunTask(int partition, LongTask task) implements StoreWork {}
+
+    /** Cancel the task if it still runs, and release the memory that it has reserved. */
+    record ReleaseTask(int partition, LongTask task) implements StoreWork {}
+
     /** Sync everything that was written to the store, then call {@code WorkerCore.storeSynced}. */
     record SyncStore(long checkpoint) implements Effect {}
 

@@ -3,6 +3,7 @@ package io.quorate.core.replica.state;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
 import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ForwardedReply;
 
 /** Receives the responses to client requests. */
 public interface Responder {
@@ -15,6 +16,9 @@ public interface Responder {
 
     /** Rejects a request that was never appended, and returns it, so that it can be retried on the leader. */
     void notLeader(Origin origin, long term);
+
+    /** See {@link ForwardedReply.Busy}. */
+    void busy(Origin origin, boolean isRunning);
 
     default void written(Origin origin, Outcome outcome) {
         respond(origin, new ClientReply.Written(outcome));

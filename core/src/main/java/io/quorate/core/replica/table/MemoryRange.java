@@ -51,6 +51,11 @@ public final class MemoryRange {
                 .reduce(hidesStore ? KeyRanges.ALL : KeyRanges.NONE, KeyRanges::union);
     }
 
+    /** Returns the view of a replica whose changes are all flushed. */
+    public static MemoryRange empty(long logTimeMillis) {
+        return new MemoryRange(logTimeMillis, new MemTable(0), List.of(), false);
+    }
+
     /** Reads a page, by merging a chunk of each source at a time. The range must cover the request. */
     public ScannedPage page(ScanRequest request, Stored stored) {
         PageBuilder page = new PageBuilder(request, logTimeMillis);

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 final class OpenEntryTest {
     private static final class NoResponder implements Responder {
         @Override
+        public void busy(Origin origin, boolean isRunning) {}
+
+        @Override
         public void respond(Origin origin, ClientReply response) {}
 
         @Override

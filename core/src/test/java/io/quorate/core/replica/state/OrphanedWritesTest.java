@@ -52,6 +52,9 @@ class OrphanedWritesTest {
 
     private final class Collected implements Responder {
         @Override
+        public void busy(Origin origin, boolean isRunning) {}
+
+        @Override
         public void respond(Origin origin, ClientReply response) {
             answered.add(((ClientReply.Written) response).outcome());
         }

@@ -57,6 +57,7 @@ final class StoreExecutor {
     }
 
     final SnapshotReader snapshots;
+    final LongTaskRunner tasks;
     private final KeyValueStore store;
     private final Core core;
     private final Clock clock;
@@ -68,7 +69,8 @@ final class StoreExecutor {
     private final Set<Integer> corrupted = ConcurrentHashMap.newKeySet();
     private final Scrubber scrubber;
 
-    StoreExecutor(String name, KeyValueStore store, Core core, Clock clock) {
+    StoreExecutor(String name, KeyValueStore store, Core core, Clock clock, long scriptSteps) {
+        this.tasks = new LongTaskRunner(name, store, core, scriptSteps);
         this.store = store;
         this.core = core;
         this.snapshots = new SnapshotReader(core);
@@ -175,6 +177,8 @@ final class StoreExecutor {
                     measure(partition);
                 }
             }
+            case Effect.RunTask run -> tasks.start(partition, run.task(), this::corrupted);
+            case Effect.ReleaseTask release -> tasks.release(release.task());
             case Effect.AbandonSnapshot _ -> abandon(partition);
             case Effect.FindExpired find -> {
                 Expiries expiries = store.expired(partition, find.logTimeMillis(), find.limit());
@@ -276,6 +280,7 @@ final class StoreExecutor {
         readers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         scanner.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        tasks.close();
         sources.values().forEach(open -> open.source.close());
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.core.worker.WorkerCore;
 import io.quorate.lua.LuaEngine;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.access.Authenticator;
+import io.quorate.server.config.Setting;
 import io.quorate.server.http.outgoing.HeartbeatClient;
 import io.quorate.server.http.outgoing.HttpAddress;
 import io.quorate.server.peer.HostPort;
@@ -101,7 +102,12 @@ public final class WorkerNode {
                 disk.recovery(),
                 Clock.SYSTEM.now());
         this.loop = new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, this::fatal);
-        this.store = new StoreExecutor(disk.identity().worker(), disk.store(), loop, Clock.SYSTEM);
+        this.store = new StoreExecutor(
+                disk.identity().worker(),
+                disk.store(),
+                loop,
+                Clock.SYSTEM,
+                options.settings().number(Setting.SCRIPT_STEPS));
         this.monitor = new ResourceMonitor(vertx, loop, disk, options, health);
         this.audit = new AuditLog(disk.internal(DataDirectory.AUDIT), options.audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.host());
@@ -208,7 +214,9 @@ public final class WorkerNode {
         SharedState shared = new RedisPeers(context, loop, opened)
                 .createState(id(), scripts, ClientServers.clientMemoryBytes(options) / 2);
         events.attach(shared.peers());
-        loop.core().attach(new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded));
+        var environment = new WorkerRedisEnvironment(disk.store(), authenticator, shared, budgetsExceeded);
+        loop.core().attach(environment);
+        store.tasks.attach(environment);
         ClientServers created = new ClientServers(
                 vertx, context, service, options, secure, activity.observing(instrumentation), authenticator, shared);
         servers = created;

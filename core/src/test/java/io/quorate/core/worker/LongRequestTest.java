@@ -1,0 +1,126 @@
+package io.quorate.core.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.log.StagedParts;
+import io.quorate.core.log.SystemKeys;
+import io.quorate.core.replica.state.DiskSpace;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Requests that exceed the short budget, and whose changes need several entries. */
+class LongRequestTest extends RedisScenario {
+    private static final String VALUE = "v".repeat(400_000);
+    private static final String LARGE = "INCR first;"
+            + IntStream.range(0, 7).mapToObj(i -> "RPUSH list " + VALUE + ";").collect(Collectors.joining())
+            + "SET text " + VALUE + ";INCR last";
+    private static final String FIRST_REPLY = "[1 1 2 3 4 5 6 7 OK 1]";
+    private static final String COUNTS = "GET first;LLEN list;GET last";
+
+    @Test
+    void aRequestThatExceedsTheShortBudgetRunsAgainWithoutIt() {
+        call(1, "SET source " + VALUE);
+        String copies =
+                IntStream.range(0, 8).mapToObj(i -> "COPY source copy" + i).collect(Collectors.joining(";"));
+        assertThat(call(1, "INCR n", copies, "STRLEN copy7", "INCR n")).isEqualTo("1 [1 1 1 1 1 1 1 1] 400000 2");
+        assertNothingIsStaged("w1");
+    }
+
+    static IntStream entries() {
+        return IntStream.range(0, 20);
+    }
+
+    @ParameterizedTest
+    @MethodSource("entries")
+    void aFailoverAfterAnyEntryAppliesItOnce(int entries) {
+        sendAndCommit(entries);
+        failOver();
+        awaitReply();
+        assertThat(replies()).isEqualTo(FIRST_REPLY);
+        assertThat(call(1, COUNTS)).isEqualTo("[1 7 1]");
+        assertNothingIsStaged("w2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, [nil 0 nil]", "11, [1 7 1]"})
+    void withoutARetryTheNextLeaderDiscardsItOrFinishesIt(int entries, String counts) {
+        sendAndCommit(entries);
+        assertThat(stagedAt("w1")).isNotEmpty();
+        run("crash w3", "restart w3");
+        attach(cluster.worker("w3"));
+        failOver();
+        assertThat(call(1, COUNTS)).isEqualTo(counts);
+        assertNothingIsStaged("w2");
+    }
+
+    @Test
+    void itsClientWaitsBeyondTheTimeout() {
+        run("hold w1 store");
+        send(1, LARGE);
+        IntStream.range(0, 80).forEach(_ -> run("settle", "wait 500ms"));
+        assertThat(isPending()).isTrue();
+        run("release w1");
+        awaitReply();
+        assertThat(replies()).isEqualTo(FIRST_REPLY);
+        assertThat(done().isRetry()).isFalse();
+    }
+
+    @Test
+    void aLeaderWithoutMemoryRefusesIt() {
+        run("hold w1 memory");
+        assertThat(call(1, LARGE)).startsWith("OOM").contains("-Xmx", "nothing was changed");
+        assertThat(call(1, COUNTS)).isEqualTo("[nil 0 nil]");
+    }
+
+    @Test
+    void aDiskThatFillsBeforeTheDecisionDiscardsIt() {
+        sendAndCommit(3);
+        cluster.worker("w1").act(core -> core.disk(DiskSpace.LOW, false));
+        awaitReply();
+        assertThat(replies()).contains("nearly full");
+        assertThat(call(1, COUNTS)).isEqualTo("[nil 0 nil]");
+        assertNothingIsStaged("w1");
+    }
+
+    @Test
+    void theProgressHasAFixedFormat() {
+        Bytes stored = Bytes.wrap(HexFormat.of().parseHex("01010000000200000103"));
+        StagedParts progress = new StagedParts(true, 2, 259);
+        assertThat(progress.encode()).isEqualTo(stored);
+        assertThat(StagedParts.of(Optional.of(Record.of(Value.raw(stored, ""), Revision.NONE, 0, Record.NEVER))))
+                .isEqualTo(progress);
+        assertThat(HexFormat.of().formatHex(SystemKeys.STAGED.toArray())).isEqualTo("50ffffffff");
+    }
+
+    private void sendAndCommit(int entries) {
+        send(1, LARGE);
+        IntStream.range(0, entries).forEach(_ -> run("settle", "wait 1ms"));
+    }
+
+    private void failOver() {
+        run("deliver", "crash w1", "sync", "fence w2 w3 term 2", "wait 700ms", "settle", "lead w2 term 2", "settle");
+    }
+
+    private void assertNothingIsStaged(String worker) {
+        assertThat(stagedAt(worker)).isEmpty();
+    }
+
+    private List<Bytes> stagedAt(String worker) {
+        run("checkpoint " + worker);
+        return cluster.worker(worker).disk.content(ScenarioCluster.PARTITION).keySet().stream()
+                .map(ScenarioKey::key)
+                .filter(SystemKeys::isStagingId)
+                .toList();
+    }
+}

@@ -1,0 +1,181 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.CorruptionException;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.state.LongTask;
+import io.quorate.server.wiring.Clock;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+
+/** Runs a worker's long Redis requests on background threads, and accounts for their memory. Thread-safe. */
+final class LongTaskRunner {
+
+    private static final int THREADS = 8;
+    private static final long WAIT_SECONDS = 10;
+
+    /** The channels whose subscriber counts one task remembers. */
+    private static final int MAX_CHANNELS = 4_096;
+
+    /** The workers of a process share it, as they share the heap. */
+    private static final AtomicLong FREE_BYTES =
+            new AtomicLong(Runtime.getRuntime().maxMemory() / 3);
+
+    private final KeyValueStore store;
+    private final StoreExecutor.Core core;
+    private final long maxWork;
+    private final ExecutorService threads;
+    private final Map<LongTask, Run> runs = new ConcurrentHashMap<>();
+    private final LongAdder started = new LongAdder();
+    private volatile RedisEnvironment onLoop = RedisEnvironment.NONE;
+
+    LongTaskRunner(String name, KeyValueStore store, StoreExecutor.Core core, long maxWork) {
+        this.store = store;
+        this.core = core;
+        this.maxWork = maxWork;
+        this.threads = Executors.newFixedThreadPool(
+                THREADS, Thread.ofPlatform().daemon().name(name + "-long-", 0).factory());
+    }
+
+    void attach(RedisEnvironment environment) {
+        onLoop = environment;
+    }
+
+    long started() {
+        return started.sum();
+    }
+
+    void start(int partition, LongTask task, Consumer<CorruptionException> onCorruption) {
+        Run run = new Run(partition);
+        runs.put(task, run);
+        started.increment();
+        threads.execute(() -> {
+            try {
+                task.run(run);
+            } catch (CorruptionException corruption) {
+                onCorruption.accept(corruption);
+            } catch (RuntimeException | Error e) {
+                // The store can change under a task that is cancelled.
+                if (!run.isCancelled) {
+                    core.failed(e);
+                }
+            }
+            core.post(running -> running.taskEnded(partition, task, Clock.SYSTEM.now()));
+        });
+    }
+
+    void release(LongTask task) {
+        Optional.ofNullable(runs.remove(task)).ifPresent(Run::cancel);
+    }
+
+    void close() throws InterruptedException {
+        runs.keySet().forEach(this::release);
+        threads.shutdownNow();
+        threads.awaitTermination(WAIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private record Channel(Bytes name, boolean isShard) {}
+
+    private final class Run implements LongTask.Host, RedisEnvironment {
+        private final int partition;
+        private final Map<Channel, Long> subscribers = new HashMap<>();
+        private final Set<String> deniedCommands = new HashSet<>();
+        private volatile boolean isCancelled;
+        private long reservedBytes;
+
+        Run(int partition) {
+            this.partition = partition;
+        }
+
+        synchronized void cancel() {
+            isCancelled = true;
+            FREE_BYTES.addAndGet(reservedBytes);
+        }
+
+        @Override
+        public synchronized boolean reserve(long bytes) {
+            boolean isGranted =
+                    !isCancelled && FREE_BYTES.getAndUpdate(free -> free < bytes ? free : free - bytes) >= bytes;
+            reservedBytes += isGranted ? bytes : 0;
+            return isGranted;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return isCancelled;
+        }
+
+        @Override
+        public long maxWork() {
+            return maxWork;
+        }
+
+        @Override
+        public Optional<Record> read(Space space, Bytes key) {
+            return store.read(partition, space, key);
+        }
+
+        @Override
+        public List<KeyedRecord> recordsFrom(Bytes from, int limit) {
+            return store.recordsFrom(partition, from, limit);
+        }
+
+        @Override
+        public RedisEnvironment environment() {
+            return this;
+        }
+
+        @Override
+        public int randomSeed() {
+            return onLoop.randomSeed();
+        }
+
+        @Override
+        public boolean acceptsCollections() {
+            return onLoop.acceptsCollections();
+        }
+
+        @Override
+        public void budgetExceeded() {
+            if (!isCancelled) {
+                core.post(_ -> onLoop.budgetExceeded());
+            }
+        }
+
+        @Override
+        public void denied(String user, String command) {
+            if (deniedCommands.add(command)) {
+                core.post(_ -> onLoop.denied(user, command));
+            }
+        }
+
+        @Override
+        public long subscribers(Bytes channel, boolean isShard) {
+            if (subscribers.size() == MAX_CHANNELS) {
+                subscribers.clear();
+            }
+            return subscribers.computeIfAbsent(new Channel(channel, isShard), _ -> {
+                CompletableFuture<Long> count = new CompletableFuture<>();
+                core.post(_ -> count.complete(onLoop.subscribers(channel, isShard)));
+                return count.completeOnTimeout(0L, WAIT_SECONDS, TimeUnit.SECONDS)
+                        .join();
+            });
+        }
+    }
+}

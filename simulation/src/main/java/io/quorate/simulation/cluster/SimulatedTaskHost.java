@@ -1,0 +1,46 @@
+package io.quorate.simulation.cluster;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
+import io.quorate.core.log.Space;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.state.LongTask;
+import io.quorate.simulation.machine.SimulatedDisk;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets a long request read a simulated store. */
+record SimulatedTaskHost(SimulatedDisk disk, int partition) implements LongTask.Host {
+
+    @Override
+    public Optional<Record> read(Space space, Bytes key) {
+        return disk.read(partition, space, key);
+    }
+
+    @Override
+    public List<KeyedRecord> recordsFrom(Bytes from, int limit) {
+        return disk.recordsFrom(partition, from, limit);
+    }
+
+    @Override
+    public RedisEnvironment environment() {
+        return RedisEnvironment.NONE;
+    }
+
+    @Override
+    public long maxWork() {
+        return Budget.MAX_WORK;
+    }
+
+    @Override
+    public boolean reserve(long bytes) {
+        return true;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return false;
+    }
+}
