@@ -7,6 +7,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
+import io.quorate.core.log.StagedParts;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.SessionStateCodecV1;
 import io.quorate.simulation.machine.Invariant;
@@ -79,7 +80,9 @@ public final class CommittedLog {
             case Change.DeletePage delete -> removePages(index, key -> key.startsWith(delete.key()));
             case Change.Expire expire -> {
                 StateKey stateKey = new StateKey(expire.space(), expire.key());
-                checkExpired(index, stateKey);
+                if (expire.space() != Space.SYSTEM || !SystemKeys.isStagingId(expire.key())) {
+                    checkExpired(index, stateKey);
+                }
                 idempotencyRecords.remove(stateKey);
                 redisRecords.remove(stateKey);
                 record(index, stateKey, Optional.empty());
@@ -241,6 +244,11 @@ public final class CommittedLog {
     /** Returns the pages of collections that remain after the whole log is applied. */
     Set<StateKey> pages() {
         return pages;
+    }
+
+    /** Returns the progress of the large write at the applied index. */
+    public StagedParts staged(long index) {
+        return StagedParts.of(state(new StateKey(Space.SYSTEM, SystemKeys.STAGED), index));
     }
 
     /** Returns the log time at the applied index. */

@@ -34,10 +34,19 @@ final class PageCheck {
 
     /** Checks the state after the last committed entry. A key owns its pages until it is removed, even if it has expired. */
     void committed(Entry entry) {
-        if (entry.changes().stream().noneMatch(this::concernsPages)) {
+        if (entry.changes().stream().noneMatch(this::concernsPages)
+                && !log.staged(log.last() - 1).isDecided()) {
             return;
         }
         Map<StateKey, Record> reached = new HashMap<>();
+        if (log.staged(log.last()).isDecided()) {
+            // Keys and pages match again after the last part of the write.
+            log.pages()
+                    .forEach(page ->
+                            reached.put(page, log.state(page, log.last()).orElseThrow()));
+            versions.put(log.last(), reached);
+            return;
+        }
         for (StateKey key : log.keys()) {
             log.state(key, log.last()).ifPresent(record -> readPages(key, record.value(), reached));
         }

@@ -21,6 +21,7 @@ import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
+import io.quorate.simulation.queue.QueueClients;
 import io.quorate.simulation.transaction.TransactionCalls;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,7 @@ public final class Clients {
     private final RedisConnections redis;
     private final CollectionCalls collections;
     private final TransactionCalls transactions;
+    private final QueueClients queues;
     private final CallRecorder recorder;
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
@@ -75,6 +77,7 @@ public final class Clients {
         this.redis = new RedisConnections(cluster, invariants, durability, () -> ++lastRequestId);
         this.collections = new CollectionCalls(cluster, invariants, durability, () -> ++lastRequestId);
         this.transactions = new TransactionCalls(cluster, invariants, () -> ++lastRequestId, this::anyWorker);
+        this.queues = new QueueClients(cluster, invariants, () -> ++lastRequestId);
         this.recorder = new CallRecorder(partitioning);
     }
 
@@ -117,6 +120,13 @@ public final class Clients {
         if (cluster.hasRedisClients() && isUpgraded && time.chance(REDIS)) {
             operations++;
             redis.operate(worker, faultFree);
+            return;
+        }
+        if (cluster.hasQueues()
+                && worker.core().orElseThrow().level() >= FeatureLevel.V0_4
+                && time.chance(COLLECTIONS)) {
+            operations++;
+            queues.operate(worker, faultFree);
             return;
         }
         if (time.chance(SCANS)) {
@@ -217,7 +227,9 @@ public final class Clients {
     }
 
     public void onResponse(long requestId, ClientReply response) {
-        if (transactions.onResponse(requestId, response) || collections.onResponse(requestId, response)) {
+        if (transactions.onResponse(requestId, response)
+                || collections.onResponse(requestId, response)
+                || queues.onResponse(requestId, response)) {
             return;
         }
         switch (response) {
@@ -279,6 +291,7 @@ public final class Clients {
 
     /** Checks that, without faults, every blocked client, watch and subscriber catches up with the log. */
     public void awaitWatches() {
+        queues.awaitEnd();
         collections.awaitEnd();
         watches.awaitEnd();
         redis.subscriber().awaitEnd();

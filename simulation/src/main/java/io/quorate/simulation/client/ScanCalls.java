@@ -11,6 +11,7 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.DeliveryKeys;
 import io.quorate.core.scan.OmittedValues;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.ReplicaChecks;
@@ -170,7 +171,10 @@ final class ScanCalls {
         for (StateKey stateKey : log.keys()) {
             Bytes key = stateKey.key();
             Optional<Record> visible = log.visible(key, index);
-            if (visible.isPresent() && key.startsWith(request.prefix()) && key.compareTo(request.start()) >= 0) {
+            if (visible.isPresent()
+                    && !DeliveryKeys.matches(key)
+                    && key.startsWith(request.prefix())
+                    && key.compareTo(request.start()) >= 0) {
                 expected.add(new KeyedRecord(key, project(request, visible.get())));
             }
         }

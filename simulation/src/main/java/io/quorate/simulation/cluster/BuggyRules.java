@@ -291,6 +291,26 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
+    public boolean longRequestsLockThePartition() {
+        return !is(InjectedBug.LONG_REQUEST_LOCKS_NOTHING);
+    }
+
+    @Override
+    public boolean decidesAfterStaging() {
+        return !is(InjectedBug.DECIDED_BEFORE_STAGED);
+    }
+
+    @Override
+    public boolean inheritsStagedParts() {
+        return !is(InjectedBug.STAGED_PARTS_FORGOTTEN);
+    }
+
+    @Override
+    public boolean isRestorable(boolean isWhole) {
+        return isWhole || is(InjectedBug.RESTORE_POINT_DIVIDES_WRITE);
+    }
+
+    @Override
     public boolean tracksRemovals() {
         return !is(InjectedBug.REMOVALS_IGNORED);
     }

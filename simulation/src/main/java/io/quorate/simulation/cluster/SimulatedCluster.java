@@ -107,6 +107,11 @@ public final class SimulatedCluster {
         return hasRedisClients() && Math.floorMod(seed, 11L) == 10;
     }
 
+    /** Whether clients send long requests, and pop with redelivery. */
+    public boolean hasQueues() {
+        return !profile.steady() && Math.floorMod(seed, 11L) == 8;
+    }
+
     public Releases releases() {
         return releases;
     }

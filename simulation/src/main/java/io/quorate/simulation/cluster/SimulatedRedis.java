@@ -2,18 +2,24 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
 import io.quorate.simulation.machine.SimulatedDisk;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Gives one process of a worker the production Lua engine, and a store whose reads often would block. */
-final class SimulatedRedis implements RedisEnvironment {
+public final class SimulatedRedis implements RedisEnvironment {
+
+    /** Makes a transaction a long request, without the cost of a real one. */
+    public static final Arguments LONG = new Arguments(List.of(Bytes.utf8("EXISTS"), Bytes.utf8("long")));
 
     /** The share of reads that are slow in a run with Redis clients. */
     static final double SLOW_READ_PROBABILITY = 0.3;
@@ -36,6 +42,11 @@ final class SimulatedRedis implements RedisEnvironment {
         } catch (CommandException e) {
             throw new IllegalStateException("the script does not compile", e);
         }
+    }
+
+    @Override
+    public boolean isLarge(AtomicCommand atomicCommand) {
+        return atomicCommand.commands().contains(LONG);
     }
 
     @Override

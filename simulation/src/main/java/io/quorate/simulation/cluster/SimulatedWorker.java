@@ -181,14 +181,15 @@ public final class SimulatedWorker {
         core = new WorkerCore(
                 member(),
                 incarnation,
-                cluster.profile().workerSettings(cluster.hasCollections()),
+                cluster.profile().workerSettings(cluster.hasCollections() || cluster.hasQueues()),
                 cluster.rules(),
                 disk.lastSequence(),
                 disk.recover(cluster::recovers),
                 now());
         core.attach(new SimulatedRedis(
                 this::disk,
-                () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
+                () -> (cluster.hasRedisClients() || cluster.hasQueues())
+                        && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
         cluster.network.connect(id, this::receive);
         cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {

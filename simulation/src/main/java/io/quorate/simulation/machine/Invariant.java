@@ -23,6 +23,8 @@ public enum Invariant {
     NO_PAGE_LEAKS("every stored page belongs to a collection"),
     NO_PAGE_IS_MISSING("every page that a collection refers to is stored, and belongs to no other collection"),
     POPPED_EXACTLY_ONCE("a popped element reaches exactly one client, unless the outcome of its pop is unknown"),
+    NO_JOB_IS_LOST("with redelivery, every element that was pushed reaches a client"),
+    LARGE_WRITES_ARE_ATOMIC("requests and restore points see all entries of a large write, or none"),
     WAITERS_ARE_SERVED("without faults, no client stays blocked while its key has elements"),
     TTL_RUNS_IN_TRUE_TIME("a TTL counts down in true time, regardless of wall clock steps"),
     LINEARIZABLE("the history of each key is linearizable"),

@@ -87,6 +87,15 @@ public final class RestorePoints {
     }
 
     public void add(Effect.ReportCommitPosition report) {
+        if (invariants
+                .committed(report.partition())
+                .staged(report.position().index())
+                .isDecided()) {
+            throw new Violation(
+                    Invariant.LARGE_WRITES_ARE_ATOMIC,
+                    "partition %d: the restore point at %s divides a large write"
+                            .formatted(report.partition(), report.position()));
+        }
         Round round = rounds.get(report.round().id());
         if (round != null) {
             round.positions().put(report.partition(), report.position().index());

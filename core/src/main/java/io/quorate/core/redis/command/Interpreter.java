@@ -18,6 +18,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.redis.UsedKey;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,8 @@ public final class Interpreter {
 
     /** Deletes a database's keys in one partition. Only a gateway sends it, because ALLOW_FLUSH is its setting. */
     public static final AtomicCommand FLUSH = AtomicCommand.of(new Arguments(List.of(Bytes.utf8("FLUSHDB"))));
+
+    private static final DeliveryCommands DELIVERIES = new DeliveryCommands(LeaderCommands::find);
 
     /** The work that a script is charged for a command, in addition to the bytes that the command touches. */
     private static final int CALL_WORK = 40;
@@ -159,6 +162,7 @@ public final class Interpreter {
         arguments += command.count();
         return LeaderCommands.find(command)
                 .or(() -> TransferCommands.find(command))
+                .or(() -> DELIVERIES.find(command))
                 .filter(spec -> spec.acceptsArity(command.count()))
                 .map(spec -> execute(spec, command))
                 .orElseGet(() -> Errors.unknownCommand(command).reply());

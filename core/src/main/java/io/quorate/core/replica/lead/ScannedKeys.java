@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.redis.DeliveryKeys;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.replica.state.ReplicaLog;
@@ -54,7 +55,8 @@ final class ScannedKeys {
             expiries.keySet().removeIf(cleared::contains);
         } else if (change instanceof Change.Put put
                 && covers(put.key())
-                && !StagingKeys.isUpload(put.key(), put.record())) {
+                && !StagingKeys.isUpload(put.key(), put.record())
+                && !DeliveryKeys.matches(put.key())) {
             expiries.put(put.key(), put.record().expiresMillis());
         } else {
             change.clientKey().ifPresent(expiries::remove);

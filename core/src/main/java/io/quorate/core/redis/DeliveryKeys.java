@@ -1,0 +1,21 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+
+/** The keys of a database's pending deliveries (ADR 55). Listings omit them, and clients cannot name them. */
+public final class DeliveryKeys {
+
+    public static final Bytes LEASES = Bytes.utf8(".quorate-delivery-leases");
+    public static final Bytes ELEMENTS = Bytes.utf8(".quorate-delivery-values");
+
+    private DeliveryKeys() {}
+
+    public static boolean matches(Bytes storedKey) {
+        int start = storedKey.length() - LEASES.length();
+        if (start <= 0 || storedKey.at(start) != LEASES.at(0)) {
+            return false;
+        }
+        Bytes key = Databases.clientKey(Databases.of(storedKey), storedKey);
+        return key.equals(LEASES) || key.equals(ELEMENTS);
+    }
+}

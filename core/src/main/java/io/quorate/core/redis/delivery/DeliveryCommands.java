@@ -1,0 +1,155 @@
+package io.quorate.core.redis.delivery;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Record;
+import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.SpaceUse;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The commands that a {@link DeliveryTracker} sends. They are in no command table, so neither a client nor a script can
+ * call them.
+ * <pre>
+ * QUORATE.POP     gateway number pop...
+ * QUORATE.CONFIRM gateway number...
+ * QUORATE.SWEEP   gateway lastNumber sequence openNumber...
+ * </pre>
+ */
+public final class DeliveryCommands {
+
+    static final String POP = "QUORATE.POP";
+    static final String CONFIRM = "QUORATE.CONFIRM";
+    static final String SWEEP = "QUORATE.SWEEP";
+
+    private static final int POP_INDEX = 3;
+
+    /** A sweep leaves further deliveries to the next one once it has put back this much. */
+    private static final long MAX_SWEPT_BYTES = 16 << 20;
+
+    private final Function<Arguments, Optional<CommandSpec<LeaderCommand>>> table;
+    private final List<CommandSpec<LeaderCommand>> all;
+
+    /** @param table finds the pops and pushes */
+    public DeliveryCommands(Function<Arguments, Optional<CommandSpec<LeaderCommand>>> table) {
+        this.table = table;
+        this.all = List.of(
+                spec(POP, -5, this::pop)
+                        .withMovableKeys(wrapped -> specOf(unwrap(wrapped)).keys(unwrap(wrapped))),
+                spec(CONFIRM, -2, DeliveryCommands::confirm),
+                spec(SWEEP, -4, this::sweep));
+    }
+
+    /** They only move or remove data, and so run on a full disk. */
+    private static CommandSpec<LeaderCommand> spec(String name, int arity, LeaderCommand command) {
+        return CommandFamily.LIST
+                .writes(name, arity, "", command)
+                .withKeys(0, 0, 0)
+                .with(SpaceUse.REMOVES);
+    }
+
+    public Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
+        return all.stream()
+                .filter(spec -> spec.name().equals(command.keyword(0)))
+                .findFirst();
+    }
+
+    /** Returns the client's command. */
+    public static Arguments unwrap(Arguments command) {
+        return command.keyword(0).equals(POP) ? new Arguments(command.from(POP_INDEX)) : command;
+    }
+
+    private CommandSpec<LeaderCommand> specOf(Arguments command) {
+        return table.apply(command).orElseThrow();
+    }
+
+    private Reply pop(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Arguments pop = unwrap(arguments);
+        CommandSpec<LeaderCommand> spec = specOf(pop);
+        List<Bytes> keys = spec.keys(pop);
+        long[] expiries = keys.stream().mapToLong(keyspace::expiresMillis).toArray();
+        PendingDeliveries pending = new PendingDeliveries(keyspace);
+        Reply reply = spec.handler().run(pop, keyspace);
+        List<Bytes> taken = Popped.flatten(reply).toList();
+        if (!taken.isEmpty() && keyspace.budget().retain(2 * Reply.size(reply))) {
+            Arguments undo = Popped.undoOf(pop, taken);
+            pending.add(
+                    arguments.integer(1), arguments.integer(2), new Popped(undo, expiries[keys.indexOf(undo.at(1))]));
+            pending.save();
+        }
+        return reply;
+    }
+
+    private static Reply confirm(Arguments arguments, Keyspace keyspace) throws CommandException {
+        long gateway = arguments.integer(1);
+        PendingDeliveries pending = new PendingDeliveries(keyspace);
+        PageUnavailable.forEach(numbers(arguments, 2), number -> pending.remove(gateway, number));
+        pending.save();
+        return Reply.OK;
+    }
+
+    /**
+     * Renews the gateway's open deliveries. Undoes its others up to the last number, and those of other gateways that were
+     * last renewed by that sequence number. Replies with the number of pops undone, and the last sequence number.
+     */
+    private Reply sweep(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Set<Long> open = numbers(arguments, 4);
+        PendingDeliveries pending = new PendingDeliveries(keyspace);
+        long undone = 0;
+        for (PendingDeliveries.Lease lease : pending.newestFirst()) {
+            boolean isOwn = lease.gateway() == arguments.integer(1);
+            boolean isLost = isOwn
+                    ? lease.number() <= arguments.integer(2) && !open.contains(lease.number())
+                    : lease.renewed() <= arguments.integer(3);
+            if (isLost
+                    && keyspace.changedBytes() < MAX_SWEPT_BYTES
+                    && pending.popped(lease)
+                            .map(popped -> putBack(popped, keyspace))
+                            .orElse(true)) {
+                pending.remove(lease.gateway(), lease.number());
+                undone++;
+            } else if (isOwn && !isLost) {
+                pending.renew(lease);
+            }
+        }
+        pending.save();
+        return new Reply.Array(List.of(new Reply.Int(undone), new Reply.Int(pending.sequence())));
+    }
+
+    /** Returns false if the key cannot take the elements at present, such as when it has another type. */
+    private boolean putBack(Popped popped, Keyspace keyspace) {
+        Bytes key = popped.undo().at(1);
+        CommandSpec<LeaderCommand> push = specOf(popped.undo());
+        try {
+            push.checkKeys(popped.undo(), keyspace.context().database());
+            boolean existed = keyspace.exists(key);
+            push.handler().run(popped.undo(), keyspace);
+            if (!existed && popped.expiresMillis() != Record.NEVER) {
+                keyspace.stored(key)
+                        .ifPresent(value -> keyspace.put(key, value, new Lifetime.Until(popped.expiresMillis())));
+            }
+            return true;
+        } catch (CommandException refused) {
+            return false;
+        }
+    }
+
+    private static Set<Long> numbers(Arguments arguments, int from) throws CommandException {
+        Set<Long> numbers = new LinkedHashSet<>();
+        for (int index = from; index < arguments.count(); index++) {
+            numbers.add(arguments.integer(index));
+        }
+        return numbers;
+    }
+}

@@ -1,0 +1,125 @@
+package io.quorate.simulation.queue;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.Reply;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.simulation.cluster.SimulatedRedis;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Timeline;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Long and short transactions that increment two counters and the length of a list, which must stay equal. */
+final class Counters {
+
+    private static final String ELEMENT = "e".repeat(200);
+
+    private final QueueClients clients;
+
+    /** For each write with a known outcome, whether it was applied. */
+    private final Map<String, Boolean> outcomes = new TreeMap<>();
+
+    private int lastToken;
+    private long longUntilNanos;
+
+    Counters(QueueClients clients) {
+        this.clients = clients;
+    }
+
+    void operate(SimulatedWorker worker, boolean faultFree) {
+        Timeline time = clients.cluster.time;
+        boolean writes = time.chance(0.7);
+        // Other clients' requests must succeed without faults, so long ones may not keep the partition locked.
+        boolean isLong = time.chance(0.7) && (!faultFree || time.nanos() > longUntilNanos);
+        longUntilNanos = isLong ? time.nanos() + 2_000 * Now.NANOS_PER_MILLI : longUntilNanos;
+        String token = "long-" + ++lastToken;
+        List<Arguments> commands = new ArrayList<>(Stream.of(
+                        writes
+                                ? new String[] {"INCR first", "RPUSH list " + ELEMENT, "INCR last", "SET token " + token
+                                }
+                                : new String[] {"GET first", "LLEN list", "GET last"})
+                .map(QueueClients::parse)
+                .toList());
+        if (isLong) {
+            commands.add(SimulatedRedis.LONG);
+        }
+        clients.send(worker, new AtomicCommand(commands, true, Map.of()), writes, outcome -> {
+            Reply reply = QueueClients.replyOf(outcome);
+            if (writes && !(outcome instanceof RedisOutcome.Unknown)) {
+                outcomes.put(token, reply instanceof Reply.Array);
+            }
+            if (reply instanceof Reply.Array(List<Reply> counts)) {
+                if (counts.stream().limit(3).map(Counters::number).distinct().count() > 1) {
+                    throw clients.violation(
+                            Invariant.LARGE_WRITES_ARE_ATOMIC, "a transaction saw the counts " + counts);
+                }
+            } else if (faultFree) {
+                throw clients.violation(Invariant.CALM_SUCCEEDS, "without faults, " + token + " returned " + outcome);
+            }
+        });
+    }
+
+    private static long number(Reply reply) {
+        return switch (reply) {
+            case Reply.Int(long number) -> number;
+            case Reply.Bulk(Bytes text) -> Long.parseLong(text.toString());
+            default -> 0;
+        };
+    }
+
+    /** Checks the committed log: each write is in it at most once, as its outcome says, and counts exactly once. */
+    void check() {
+        CommittedLog log = clients.log;
+        Set<String> applied = new HashSet<>();
+        long count = 0;
+        for (var version : log.versions(key("token"), 0, log.last()).entrySet()) {
+            Optional<String> token = version.getValue().map(Counters::text);
+            count = token.isPresent() ? count + 1 : 0;
+            if (token.isPresent() && !applied.add(token.get())) {
+                throw clients.violation(
+                        Invariant.REPEATED_IS_DONE_ONCE,
+                        token.get() + " is applied again in entry " + version.getKey());
+            }
+            String first = log.visible(key("first"), version.getKey())
+                    .map(Counters::text)
+                    .orElse("0");
+            if (!first.equals(Long.toString(count))) {
+                throw clients.violation(
+                        Invariant.LARGE_WRITES_ARE_ATOMIC,
+                        "the counter is %s after %d writes, in entry %d".formatted(first, count, version.getKey()));
+            }
+        }
+        outcomes.forEach((token, wasApplied) -> {
+            if (applied.contains(token) != wasApplied) {
+                throw clients.violation(
+                        wasApplied ? Invariant.ACKNOWLEDGED_IS_COMMITTED : Invariant.REFUSED_IS_NOT_APPLIED,
+                        "the log contradicts the outcome of " + token);
+            }
+        });
+        if (!log.staged(log.last()).isEmpty()) {
+            throw clients.violation(
+                    Invariant.LARGE_WRITES_ARE_ATOMIC, "without faults, parts remain: " + log.staged(log.last()));
+        }
+    }
+
+    private static String text(Record record) {
+        return record.value().bytes().toString();
+    }
+
+    private static Bytes key(String name) {
+        return Databases.stored(QueueClients.DATABASE, Bytes.utf8(name));
+    }
+}
