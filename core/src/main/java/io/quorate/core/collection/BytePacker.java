@@ -14,8 +14,17 @@ public final class BytePacker {
         data = new byte[expectedBytes];
     }
 
+    /** Returns the bytes that {@link #string} appends. */
+    public static int sizeOf(Bytes string) {
+        return sizeOf(string.length()) + string.length();
+    }
+
+    private static int sizeOf(long number) {
+        return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7);
+    }
+
     public BytePacker varint(long number) {
-        reserve(Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7));
+        reserve(sizeOf(number));
         long left = number;
         for (; (left & ~0x7FL) != 0; left >>>= 7) {
             data[size++] = (byte) (left | 0x80);
@@ -80,6 +89,6 @@ public final class BytePacker {
     public static Bytes readString(ByteBuffer from) {
         byte[] bytes = new byte[Math.toIntExact(readVarint(from))];
         from.get(bytes);
-        return Bytes.wrap(bytes);
+        return bytes.length == 0 ? Bytes.EMPTY : Bytes.wrap(bytes);
     }
 }

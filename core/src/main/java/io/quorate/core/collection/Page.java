@@ -18,6 +18,9 @@ final class Page {
 
     static final Page EMPTY = ofHeight(0);
 
+    /** The object headers of a page, and its entry in a map. */
+    private static final int OBJECT_BYTES = 128;
+
     private final byte[] data;
 
     /** The start of each entry, followed by the end of the last. */
@@ -29,8 +32,8 @@ final class Page {
         this(content.toArray());
     }
 
-    private Page(byte[] data) {
-        int[] found = new int[data.length / 8 + 2];
+    Page(byte[] data) {
+        int[] found = new int[Math.min(data.length, Tree.LEAF_BYTES) / 8 + 2];
         int count = 0;
         this.data = data;
         for (int at = 1; at < data.length; at = skipString(skipString(at))) {
@@ -66,6 +69,10 @@ final class Page {
 
     int bytes() {
         return data.length;
+    }
+
+    long heapBytes() {
+        return OBJECT_BYTES + data.length + (long) Integer.BYTES * starts.length;
     }
 
     int height() {
@@ -165,7 +172,7 @@ final class Page {
     Page splice(int from, int to, List<Item> items) {
         int bytes = data.length - (starts[to] - starts[from]);
         for (Item item : items) {
-            bytes += 2 + item.key().length() + item.value().length();
+            bytes += BytePacker.sizeOf(item.key()) + BytePacker.sizeOf(item.value());
         }
         BytePacker packer = new BytePacker(bytes).raw(data, 0, starts[from]);
         for (Item item : items) {

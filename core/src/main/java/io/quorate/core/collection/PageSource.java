@@ -20,6 +20,20 @@ public interface PageSource {
     /** Counts the bytes of a page or field that is about to be copied, for a change or a lookup. */
     default void countCopied(int bytes) {}
 
+    /**
+     * Counts heap memory that the command is about to use; returns whether it may.
+     *
+     * @param bytes negative for memory that it no longer uses
+     */
+    default boolean hold(long bytes) {
+        return true;
+    }
+
+    /** Whether a long request reads the pages. They can then be read again at any time, and may be stored in chunks. */
+    default boolean isLong() {
+        return false;
+    }
+
     /** Whether the caller has read or created too much. */
     default boolean isOverLimit() {
         return false;

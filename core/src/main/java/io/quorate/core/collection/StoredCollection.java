@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  *
  * <p>The value of a collection's key has the content type of its {@link CollectionType}, and this layout:
  * <pre>
- * value = version:u8 id:string nextPage:varint length:varint isHashed:u8 header:string primary:string secondary:string
+ * value = version:u8 id:string nextPage:varint length:varint [overflows:varint] isHashed:u8 header:string
+ *         primary:string secondary:string
  * </pre>
  *
  * <p>The last two are the root {@link Page}s. The ID prefixes the keys of all other pages, and is empty if there are none.
@@ -25,6 +26,9 @@ public final class StoredCollection {
     private static final String SUMMARY_TYPE = CollectionSummary.CONTENT_TYPE;
 
     private static final int VERSION = 1;
+
+    /** The version of a collection with {@link Overflow}s. Only it has their number. */
+    private static final int OVERFLOW_VERSION = 2;
 
     /** The size up to which a hash or set has no pages. Most are records of some fields, which are used together. */
     private static final int INLINE_RECORD_BYTES = 1_024;
@@ -38,7 +42,7 @@ public final class StoredCollection {
 
     /** Creates an empty collection. */
     public StoredCollection(CollectionType type, PageSource source) {
-        this(type, new PageBuffer(type, source, Bytes.EMPTY, 0), false, Bytes.EMPTY, Page.EMPTY, Page.EMPTY);
+        this(type, new PageBuffer(type, source, Bytes.EMPTY, 0, 0), false, Bytes.EMPTY, Page.EMPTY, Page.EMPTY);
     }
 
     private StoredCollection(
@@ -56,8 +60,11 @@ public final class StoredCollection {
     public static StoredCollection open(Value stored, PageSource source) {
         CollectionType type = CollectionType.of(stored).orElseThrow();
         ByteBuffer from = afterVersion(stored);
-        PageBuffer pages = new PageBuffer(type, source, BytePacker.readString(from), BytePacker.readVarint(from));
+        Bytes id = BytePacker.readString(from);
+        long nextPage = BytePacker.readVarint(from);
         BytePacker.readVarint(from);
+        long overflows = stored.bytes().at(0) == OVERFLOW_VERSION ? BytePacker.readVarint(from) : 0;
+        PageBuffer pages = new PageBuffer(type, source, id, nextPage, overflows);
         return new StoredCollection(
                 type,
                 pages,
@@ -70,7 +77,7 @@ public final class StoredCollection {
     private static ByteBuffer afterVersion(Value stored) {
         ByteBuffer from = stored.bytes().asBuffer();
         int version = from.get();
-        if (version != VERSION) {
+        if (version != VERSION && version != OVERFLOW_VERSION) {
             throw new IllegalStateException("a collection has the unknown format version " + version);
         }
         return from;
@@ -89,7 +96,7 @@ public final class StoredCollection {
         from.get(rest);
         return Value.raw(
                 new BytePacker(rest.length + id.length())
-                        .varint(VERSION)
+                        .varint(stored.bytes().at(0))
                         .string(id)
                         .raw(Bytes.wrap(rest))
                         .toBytes(),
@@ -160,9 +167,11 @@ public final class StoredCollection {
 
     /** Reads all pages, so that {@link #save} stores a copy under a new ID. */
     public void detach() {
-        primary.range(0, primary.size());
-        secondary.examine(0, secondary.size());
-        pages.detach();
+        pages.admit(primary.size());
+        pages.detach(() -> {
+            primary.visit(0, primary.size(), _ -> {});
+            secondary.visit(0, secondary.size(), _ -> {});
+        });
     }
 
     /**
@@ -171,15 +180,20 @@ public final class StoredCollection {
      * @param newId called if the collection needs an ID
      */
     public Value save(Supplier<Bytes> newId, PageSink sink) {
+        primary.shrinkRoot();
+        secondary.shrinkRoot();
         pages.save(hasPages() ? (pages.id().isEmpty() ? newId.get() : pages.id()) : Bytes.EMPTY, sink);
         Bytes first = primary.root().content();
         Bytes second = secondary.root().content();
         BytePacker packer = new BytePacker(64 + header.length() + first.length() + second.length())
-                .varint(VERSION)
+                .varint(pages.overflows() > 0 ? OVERFLOW_VERSION : VERSION)
                 .string(pages.id())
                 .varint(pages.nextNumber())
-                .varint(length())
-                .varint(dictionary.isHashed() ? 1 : 0)
+                .varint(length());
+        if (pages.overflows() > 0) {
+            packer.varint(pages.overflows());
+        }
+        packer.varint(dictionary.isHashed() ? 1 : 0)
                 .string(header)
                 .string(first)
                 .string(second);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public final class Tree {
 
     /** A page below this fraction of its size is merged with a neighbor, if they fit into one. */
     private static final int MIN_FILL_DIVISOR = 4;
+
+    /** The heap memory of a returned item without its bytes, including what a command derives from it. */
+    private static final int ITEM_HEAP_BYTES = 192;
 
     /** Where an item was added. A tree that grows at one end leaves full pages behind. */
     private enum Growth {
@@ -96,7 +100,9 @@ public final class Tree {
 
     public Item get(long position) {
         Objects.checkIndex(position, size);
-        return examine(position, position + 1).getFirst();
+        List<Item> found = new ArrayList<>(1);
+        visit(position, position + 1, found::add);
+        return found.getFirst();
     }
 
     /** Returns the items from {@code from} to {@code to}, exclusive. They count toward the limit of returned elements. */
@@ -107,19 +113,27 @@ public final class Tree {
 
     /** Like {@link #range}, for items that are only searched. */
     public List<Item> examine(long from, long to) {
-        Objects.checkFromToIndex(from, to, size);
         List<Item> items = new ArrayList<>();
-        if (from < to && !collect(root, from, to, items)) {
-            throw pages.unavailable();
-        }
+        visit(from, to, item -> {
+            pages.hold(ITEM_HEAP_BYTES + 2L * item.key().length() + item.value().length());
+            items.add(item);
+        });
         return items;
     }
 
+    /** Like {@link #examine}, but keeps no item. If it throws, it may have skipped some. */
+    public void visit(long from, long to, Consumer<Item> visitor) {
+        Objects.checkFromToIndex(from, to, size);
+        if (from < to && !collect(root, from, to, visitor)) {
+            throw pages.unavailable();
+        }
+    }
+
     /** Returns false if a page is missing. It continues, so that the source records all missing pages. */
-    private boolean collect(Page page, long from, long to, List<Item> items) {
+    private boolean collect(Page page, long from, long to, Consumer<Item> visitor) {
         if (page.isLeaf()) {
             for (int index = (int) Math.max(0, from); index < Math.min(to, page.entries()); index++) {
-                items.add(new Item(page.key(index), page.value(index)));
+                visitor.accept(new Item(page.key(index), page.value(index)));
             }
             return true;
         }
@@ -129,7 +143,7 @@ public final class Tree {
             long end = start + page.count(index);
             if (end > from) {
                 Page child = pages.tryRead(page.child(index));
-                isComplete &= child != null && collect(child, from - start, to - start, items);
+                isComplete &= child != null && collect(child, from - start, to - start, visitor);
             }
             start = end;
         }
@@ -181,13 +195,25 @@ public final class Tree {
     }
 
     private void apply(Edit edit, long position) {
+        // The changed leaf, and the parts into which it is split.
+        long copies = 2L * (edit.item.key().length() + edit.item.value().length());
+        pages.hold(copies);
         root = edit(root, position, edit);
+        pages.hold(-copies);
         size += 1 - edit.removed;
         while (root.bytes() > (root.isLeaf() ? inlineBytes : INTERIOR_BYTES) && canSplit(root)) {
             List<Item> children = split(Bytes.EMPTY, root, edit.growth()).stream()
                     .map(part -> reference(part.separator(), pages.add(part.page()), part.page()))
                     .toList();
             root = Page.ofHeight(root.height() + 1).splice(0, 0, children);
+        }
+    }
+
+    /** Moves a root that is too large for the value of a key into a page. */
+    void shrinkRoot() {
+        if (pages.isOversized(root)) {
+            root = Page.ofHeight(root.height() + 1)
+                    .splice(0, 0, List.of(reference(Bytes.EMPTY, pages.add(root), root)));
         }
     }
 
@@ -218,7 +244,9 @@ public final class Tree {
             return edit.removed == 1 ? page : page.withCount(index, page.count(index) + 1);
         }
         List<SplitPage> parts = split(page.key(index), after, edit.growth());
-        int inPlaceIndex = edit.growth() == Growth.START ? parts.size() - 1 : 0;
+        boolean keepsLast = edit.growth() == Growth.START
+                || parts.getLast().page().content().equals(before.content());
+        int inPlaceIndex = keepsLast ? parts.size() - 1 : 0;
         if (!parts.get(inPlaceIndex).page().content().equals(before.content())) {
             pages.write(number, parts.get(inPlaceIndex).page());
         }
@@ -304,8 +332,8 @@ public final class Tree {
             root = Page.EMPTY;
         }
         while (!root.isLeaf() && root.entries() == 1) {
-            Page only = pages.tryRead(root.child(0));
-            if (only == null) {
+            Page only = pages.tryRead(root.child(0), false);
+            if (only == null || pages.isOversized(only)) {
                 return;
             }
             pages.free(root.child(0));
@@ -370,13 +398,13 @@ public final class Tree {
 
     /** Merging is optional, so it is skipped if the neighbor is not available. */
     private Page mergeIfSmall(Page parent, int index) {
-        Page child = pages.tryRead(parent.child(index));
+        Page child = pages.tryRead(parent.child(index), false);
         if (child == null || child.bytes() >= maxBytes(child) / MIN_FILL_DIVISOR) {
             return parent;
         }
         for (int left = Math.max(0, index - 1); left <= index && left + 1 < parent.entries(); left++) {
-            Page one = pages.tryRead(parent.child(left));
-            Page other = pages.tryRead(parent.child(left + 1));
+            Page one = pages.tryRead(parent.child(left), false);
+            Page other = pages.tryRead(parent.child(left + 1), false);
             if (one != null && other != null && one.bytes() + other.bytes() <= maxBytes(one)) {
                 Page merged = one.concat(other.isLeaf() ? other : other.withFirstKey(parent.key(left + 1)));
                 pages.write(parent.child(left), merged);

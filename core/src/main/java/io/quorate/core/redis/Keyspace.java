@@ -17,11 +17,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +48,11 @@ public final class Keyspace {
         public static final Page EMPTY = new Page(List.of(), Optional.empty());
     }
 
-    /** The pages that an atomic command lists. Each may have to be loaded, after which the atomic command runs again. */
+    /** The pages that a short budget can list. Each may have to be loaded, after which the atomic command runs again. */
     public static final int MAX_PAGES = 64;
+
+    /** The heap memory of an opened collection, without its roots. */
+    private static final int OPEN_HEAP_BYTES = 1_024;
 
     private final Context context;
     private final PartitionView partition;
@@ -55,6 +60,10 @@ public final class Keyspace {
     private final Budget budget;
     private final Map<Bytes, UsedKey> usedKeys = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
+
+    /** The stored keys that have been given a value; null until keys are listed. */
+    private @Nullable NavigableSet<Bytes> writtenKeys;
+
     private KeyRanges cleared = KeyRanges.NONE;
     private int listedPages;
     private int listedKeys;
@@ -111,12 +120,20 @@ public final class Keyspace {
             throw Errors.wrongType();
         }
         // Opening copies the root, and a command can name one key thousands of times.
-        if (touchedBytes > Budget.MAX_TOUCHED_BYTES) {
+        if (budget.isShort() && touchedBytes > Budget.MAX_TOUCHED_BYTES) {
             budget.exceed(
                     "a command, transaction or script can process at most " + Budget.MAX_TOUCHED_BYTES + " bytes");
             throw new CommandException(budget.failure().text());
         }
+        hold(OPEN_HEAP_BYTES + (value.isEmpty() ? 0L : value.get().bytes().length()));
         return value.map(stored -> StoredCollection.open(stored, collectionPages));
+    }
+
+    /** Counts heap memory that the command is about to use until it ends. */
+    public void hold(long bytes) throws CommandException {
+        if (!collectionPages.hold(bytes)) {
+            throw new CommandException(budget.failure().text());
+        }
     }
 
     /** Like {@link #collection}, but returns an empty collection if the key does not exist. */
@@ -135,7 +152,7 @@ public final class Keyspace {
     public void save(Bytes key, StoredCollection collection, String... events) {
         boolean isRemoved = collection.length() == 0 && collection.type() != CollectionType.STREAM;
         if (!isRemoved && !context.environment().acceptsCollections() && !exists(key)) {
-            budget.exceed("a worker with STORAGE=json stores only strings: a "
+            budget.stop("ERR a worker with STORAGE=json stores only strings: a "
                     + collection.type().label() + " requires STORAGE=rocksdb");
         } else if (!isRemoved) {
             put(key, encode(key, collection), new Lifetime.Keep());
@@ -149,7 +166,7 @@ public final class Keyspace {
     }
 
     private Value encode(Bytes key, StoredCollection collection) {
-        return collection.save(() -> partition.newCollectionId(pagePrefix(key)), collectionPages::write);
+        return collection.save(() -> partition.newCollectionId(pagePrefix(key)), collectionPages);
     }
 
     /** Returns the prefix that a clear of the key's database covers too. */
@@ -194,13 +211,17 @@ public final class Keyspace {
     /** Returns the key's expiry time, or {@link Record#NEVER}. */
     public long expiresMillis(Bytes key) {
         UsedKey used = current(key);
-        return used.lifetime.expiresMillis(nowMillis(), used.before);
+        return used.lifetime instanceof Lifetime.Keep
+                ? used.expiresBeforeMillis
+                : used.lifetime.expiresMillis(nowMillis(), Optional.empty());
     }
 
     /** Returns the revision that a stored key had before this atomic command, or {@link Revision#NONE}. */
     public Revision revision(Bytes storedKey) {
         hasRevealedRevision = true;
-        return read(use(storedKey)).before.map(Record::revision).orElse(Revision.NONE);
+        return read(use(storedKey)).existed
+                ? partition.unexpired(storedKey).orElseThrow().revision()
+                : Revision.NONE;
     }
 
     public boolean hasRevealedRevision() {
@@ -215,36 +236,43 @@ public final class Keyspace {
         int database = context.database();
         Bytes storedPrefix = Databases.stored(database, prefix);
         Bytes start = from.isEmpty() ? Databases.prefix(database).successor() : Databases.stored(database, from);
-        if (++listedPages > MAX_PAGES) {
+        if (budget.isShort() && ++listedPages > MAX_PAGES) {
             budget.exceed("a transaction or script can list at most " + MAX_PAGES + " pages of keys");
         }
-        if (budget.isExceeded()
+        if (!budget.charge(0)
                 || storedPrefix.length() > Limits.MAX_KEY_BYTES
                 || start.length() > Limits.MAX_KEY_BYTES + 1) {
             return Page.EMPTY;
         }
         Page stored = partition.page(storedPrefix, start, limit);
         Set<Bytes> keys = new TreeSet<>(stored.keys());
-        for (UsedKey used : usedKeys.values()) {
-            Bytes key = used.storedKey;
-            if (used.isChanged && used.value == null) {
-                keys.remove(key);
-            } else if (used.isChanged
-                    && key.startsWith(storedPrefix)
-                    && key.compareTo(start) >= 0
-                    && stored.next().map(next -> key.compareTo(next) < 0).orElse(true)) {
-                keys.add(key);
+        for (Bytes key : writtenKeys().tailSet(start.compareTo(storedPrefix) < 0 ? storedPrefix : start)) {
+            if (!key.startsWith(storedPrefix)
+                    || stored.next().filter(next -> key.compareTo(next) >= 0).isPresent()) {
+                break;
             }
+            keys.add(key);
         }
-        budget.charge(usedKeys.size());
+        budget.charge(keys.size());
+        keys.removeIf(key -> usedKeys.get(key) instanceof UsedKey used && used.isChanged && used.value == null);
         listedKeys += keys.size();
         touchedBytes += (long) keys.size() * Budget.CHANGE_BYTES;
-        if (listedKeys > Budget.MAX_KEYS) {
+        if (budget.isShort() && listedKeys > Budget.MAX_KEYS) {
             budget.exceed("a transaction or script can list at most " + Budget.MAX_KEYS + " keys");
         }
         return new Page(
                 keys.stream().map(key -> Databases.clientKey(database, key)).toList(),
                 stored.next().map(next -> Databases.clientKey(database, next)));
+    }
+
+    private NavigableSet<Bytes> writtenKeys() {
+        if (writtenKeys == null) {
+            writtenKeys = usedKeys.values().stream()
+                    .filter(used -> used.isChanged && used.value != null)
+                    .map(UsedKey::storedKey)
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+        return writtenKeys;
     }
 
     /** Sets a value. An expiry time that has passed deletes the key. */
@@ -315,7 +343,7 @@ public final class Keyspace {
 
     /**
      * Publishes {@code expired} events for the expired keys that the atomic command overwrites, before its other messages. The
-     * expiry sweep would no longer find these keys. It stops looking once it has read as much as an atomic command may.
+     * expiry sweep would no longer find these keys. It stops looking once it has read as much as a short budget allows.
      *
      * @param isExpired whether a stored key has a record that has expired
      */
@@ -326,7 +354,9 @@ public final class Keyspace {
         int others = publications.size();
         long bytes = 0;
         for (UsedKey used : usedKeys.values()) {
-            if (used.isChanged() && bytes <= Budget.MAX_READ_BYTES) {
+            if (used.isChanged()
+                    && !used.existed
+                    && (budget.isShort() ? bytes <= Budget.MAX_READ_BYTES : budget.charge(0))) {
                 bytes += partition.unexpired(used.storedKey).map(Record::bytes).orElse(0L);
                 if (isExpired.test(used.storedKey)) {
                     context.events().expired(used.storedKey).forEach(this::add);
@@ -345,12 +375,17 @@ public final class Keyspace {
     public void releasePages(Function<Bytes, Optional<Value>> replaced) {
         Set<Bytes> owned = new LinkedHashSet<>();
         for (UsedKey used : usedKeys.values()) {
-            if (used.isChanged() && !budget.isExceeded()) {
-                Optional<Value> before = replaced.apply(used.storedKey);
-                if (before.isPresent() && used.before.isEmpty()) {
-                    budget.countRead(before.get().bytes().length(), null);
+            if (used.isChanged() && budget.charge(0)) {
+                Bytes id = used.replacedId;
+                if (id == null) {
+                    Optional<Value> before = replaced.apply(used.storedKey);
+                    before.ifPresent(value -> budget.countRead(value.bytes().length(), null));
+                    id = before.map(StoredCollection::idOf).orElse(Bytes.EMPTY);
                 }
-                before.map(StoredCollection::idOf).filter(id -> !id.isEmpty()).ifPresent(droppedIds::add);
+                if (!id.isEmpty()) {
+                    budget.retain(UsedKey.HEAP_BYTES);
+                    droppedIds.add(id);
+                }
                 if (used.value != null && used.changesCollection()) {
                     owned.add(StoredCollection.idOf(used.value));
                 }
@@ -370,7 +405,9 @@ public final class Keyspace {
     }
 
     private void add(Publication publication) {
-        publications.add(publication);
+        if (budget.isShort() || budget.retain(UsedKey.HEAP_BYTES + (long) publication.bytes())) {
+            publications.add(publication);
+        }
         countChange(Budget.CHANGE_BYTES + (long) publication.bytes());
     }
 
@@ -404,8 +441,8 @@ public final class Keyspace {
             if (marker.value == null) {
                 change(marker, Databases.MARKER, Lifetime.FOREVER);
             } else if (!Databases.isMarker(marker.storedKey, marker.value)) {
-                budget.exceed("database " + context.database() + " cannot be written until the key '" + marker.storedKey
-                        + "' of database 0 is renamed or deleted");
+                budget.stop("ERR database " + context.database() + " cannot be written until the key '"
+                        + marker.storedKey + "' of database 0 is renamed or deleted");
             }
         }
     }
@@ -416,22 +453,34 @@ public final class Keyspace {
     }
 
     private UsedKey use(Bytes storedKey) {
-        UsedKey used = usedKeys.computeIfAbsent(storedKey, UsedKey::new);
-        if (usedKeys.size() > Budget.MAX_KEYS) {
+        UsedKey used = usedKeys.get(storedKey);
+        if (used == null) {
+            used = new UsedKey(storedKey);
+            // A command may go on to its last argument, but a stopped long request must not grow.
+            if (budget.isShort() || budget.retain(UsedKey.HEAP_BYTES + (long) storedKey.length())) {
+                usedKeys.put(storedKey, used);
+            }
+        }
+        if (budget.isShort() && usedKeys.size() > Budget.MAX_KEYS) {
             budget.exceed("a command, transaction or script can use at most " + Budget.MAX_KEYS + " keys");
         }
         return used;
     }
 
     private UsedKey read(UsedKey used) {
-        if (used.isRead || budget.isExceeded()) {
+        if (used.isRead || !budget.charge(0)) {
             return used;
         }
         used.isRead = true;
-        used.before = partition.unexpired(used.storedKey);
-        if (used.before.isPresent()) {
-            Value stored = used.before.get().value();
-            used.value = used.isChanged ? used.value : stored;
+        Optional<Record> before = partition.unexpired(used.storedKey);
+        if (before.isPresent()) {
+            Value stored = before.get().value();
+            used.existed = true;
+            used.wasCollection = isCollection(stored);
+            used.expiresBeforeMillis = before.get().expiresMillis();
+            if (!used.isChanged) {
+                budget.retain(used.set(stored));
+            }
             budget.countRead(stored.bytes().length(), null);
         }
         return used;
@@ -439,8 +488,14 @@ public final class Keyspace {
 
     private void change(UsedKey used, @Nullable Value value, Lifetime lifetime) {
         long before = used.changedBytes();
+        if (!used.isChanged && used.value != null) {
+            used.replacedId = StoredCollection.idOf(used.value);
+        }
+        if (writtenKeys != null && value != null) {
+            writtenKeys.add(used.storedKey);
+        }
         used.isChanged = true;
-        used.value = value;
+        budget.retain(used.set(value));
         used.lifetime = lifetime;
         touchedBytes += used.changedBytes();
         countChange(used.changedBytes() - before);
@@ -448,7 +503,7 @@ public final class Keyspace {
 
     private void countChange(long bytes) {
         changedBytes += bytes;
-        if (changedBytes() > Budget.MAX_CHANGED_BYTES) {
+        if (budget.isShort() && changedBytes() > Budget.MAX_CHANGED_BYTES) {
             budget.exceedChanges(collectionPages.changedBytes() > 0);
         }
     }

@@ -2,10 +2,14 @@ package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.PageNumbers;
+import io.quorate.core.collection.PageSink;
 import io.quorate.core.collection.PageSource;
+import io.quorate.core.log.PageKeys;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The pages of collections as an {@link AtomicCommand} sees them: those of the partition, overlaid with the atomic
  * command's changes.
  */
-public final class PageOverlay implements PageSource {
+public final class PageOverlay implements PageSource, PageSink {
 
     /** What a changed page counts in addition to its key and content. */
     private static final int PAGE_CHANGE_BYTES = 16;
@@ -28,14 +32,37 @@ public final class PageOverlay implements PageSource {
     /** What a change or lookup costs in addition to the bytes that it copies. */
     private static final int COPY_BYTES = 128;
 
+    /** The heap memory of a page in one of the maps, with its key and without its content. */
+    private static final int PAGE_HEAP_BYTES = 176;
+
+    /** The heap memory of an element of a reply, without its bytes. */
+    private static final int REPLY_HEAP_BYTES = 64;
+
+    /** The unchanged pages that a long request keeps from one command to the next. */
+    private static final long MAX_CACHED_BYTES = 8 << 20;
+
+    private record Written(Bytes id, Bytes content) {}
+
     private final PartitionView partition;
     private final Budget budget;
-    private final Map<Bytes, Bytes> read = new LinkedHashMap<>();
+    private final Map<Bytes, Written> written = new LinkedHashMap<>();
 
-    /** The changed pages by the ID of their collection and their key. A freed page has no content. */
-    private final Map<Bytes, Map<Bytes, Bytes>> changed = new LinkedHashMap<>();
+    /** By the ID of their collection. */
+    private final Map<Bytes, PageNumbers> freed = new LinkedHashMap<>();
 
+    /** Pages as the partition stores them. The least recently used is first. */
+    private final SequencedMap<Bytes, Bytes> cached = new LinkedHashMap<>(16, 0.75f, true);
+
+    private long cachedBytes;
+
+    /** The memory that the current command of a long request releases when it ends. */
+    private long heldBytes;
+
+    private long largestCopy;
+
+    /** With a long budget, only those of the current command. */
     private long elements;
+
     private long touchedBytes;
     private long changedBytes;
     private long newBytes;
@@ -50,13 +77,14 @@ public final class PageOverlay implements PageSource {
 
     @Override
     public @Nullable Bytes read(CollectionType type, Bytes pageKey) {
-        Bytes content = read.get(pageKey);
-        if (content == null && !budget.isExceeded()) {
+        Written changed = written.get(pageKey);
+        Bytes content = changed == null ? cached.get(pageKey) : changed.content();
+        if (content == null && budget.charge(0)) {
             Optional<Bytes> stored = partition.collectionPage(pageKey);
             hasMissed |= stored.isEmpty();
             if (stored.isPresent()) {
                 content = stored.get();
-                read.put(pageKey, content);
+                cache(pageKey, content);
                 budget.countRead(content.length(), type);
             }
         }
@@ -64,11 +92,49 @@ public final class PageOverlay implements PageSource {
         return budget.isExceeded() ? null : content;
     }
 
+    private void cache(Bytes pageKey, Bytes content) {
+        long before = cachedBytes;
+        cached.put(pageKey, content);
+        cachedBytes += PAGE_HEAP_BYTES + content.length();
+        while (isLong() && cachedBytes > MAX_CACHED_BYTES) {
+            cachedBytes -= PAGE_HEAP_BYTES + cached.pollFirstEntry().getValue().length();
+        }
+        budget.retain(cachedBytes - before);
+    }
+
+    @Override
+    public boolean isLong() {
+        return !budget.isShort();
+    }
+
+    @Override
+    public boolean hold(long bytes) {
+        if (isLong()) {
+            heldBytes += bytes;
+            return budget.retain(bytes) && budget.charge(0);
+        }
+        if (bytes > Budget.MAX_READ_BYTES) {
+            budget.exceed(Budget.READS_TOO_MUCH);
+        }
+        return bytes <= Budget.MAX_READ_BYTES;
+    }
+
+    /** Releases the memory that a command has {@linkplain #hold held}, and counts that of its reply instead. */
+    public Reply endCommand(Reply reply) {
+        if (isLong()) {
+            budget.retain(Reply.size(reply) + elements * REPLY_HEAP_BYTES - heldBytes);
+            heldBytes = 0;
+            largestCopy = 0;
+            elements = 0;
+        }
+        return reply;
+    }
+
     @Override
     public boolean admit(CollectionType type, long items) {
         elements += items;
         touchedBytes += items * ELEMENT_BYTES;
-        if (elements > Budget.MAX_ELEMENTS) {
+        if (budget.isShort() && elements > Budget.MAX_ELEMENTS) {
             budget.exceed("a command, transaction or script can read at most " + Budget.MAX_ELEMENTS + " elements: use "
                     + type.pagingCommand());
         }
@@ -79,7 +145,7 @@ public final class PageOverlay implements PageSource {
     @Override
     public void countNew(int bytes) {
         newBytes += bytes;
-        if (newBytes > 2 * Budget.MAX_CHANGED_BYTES) {
+        if (budget.isShort() && newBytes > 2 * Budget.MAX_CHANGED_BYTES) {
             budget.exceedChanges(true);
         }
     }
@@ -88,7 +154,11 @@ public final class PageOverlay implements PageSource {
     public void countCopied(int bytes) {
         copiedBytes += COPY_BYTES + bytes;
         largeCopiedBytes += bytes > LARGE_COPY_BYTES ? bytes : 0;
-        if (largeCopiedBytes > Budget.MAX_COPIED_BYTES) {
+        if (isLong()) {
+            // Copies are short-lived: no more than two exist at a time.
+            hold(2 * Math.max(0, bytes - largestCopy));
+            largestCopy = Math.max(largestCopy, bytes);
+        } else if (largeCopiedBytes > Budget.MAX_COPIED_BYTES) {
             budget.exceed("a command, transaction or script can copy at most " + Budget.MAX_COPIED_BYTES
                     + " bytes of large elements: use fewer of them at a time");
         }
@@ -103,26 +173,46 @@ public final class PageOverlay implements PageSource {
         return budget.isExceeded();
     }
 
-    void write(Bytes id, Bytes pageKey, Bytes content) {
-        Bytes before = changed.computeIfAbsent(id, _ -> new LinkedHashMap<>()).put(pageKey, content);
-        read.put(pageKey, content);
+    @Override
+    public void write(Bytes id, Bytes pageKey, Bytes content) {
+        forget(pageKey, written.put(pageKey, new Written(id, content)));
         touchedBytes += content.length();
-        changedBytes += content.length() + (before == null ? PAGE_CHANGE_BYTES + pageKey.length() : -before.length());
+        changedBytes += PAGE_CHANGE_BYTES + pageKey.length() + content.length();
+        budget.retain(PAGE_HEAP_BYTES + (long) content.length());
+    }
+
+    @Override
+    public void free(Bytes id, long number) {
+        Bytes pageKey = PageKeys.page(id, number);
+        forget(pageKey, written.remove(pageKey));
+        changedBytes += PAGE_CHANGE_BYTES + pageKey.length();
+        budget.retain(freed.computeIfAbsent(id, _ -> new PageNumbers()).add(number));
+    }
+
+    private void forget(Bytes pageKey, @Nullable Written replaced) {
+        if (replaced != null) {
+            changedBytes -=
+                    PAGE_CHANGE_BYTES + pageKey.length() + replaced.content().length();
+            budget.retain(-PAGE_HEAP_BYTES - (long) replaced.content().length());
+        }
     }
 
     /** Discards the changes to all collections but these. */
     void retain(Set<Bytes> ids) {
-        changed.keySet().retainAll(ids);
+        written.values().removeIf(page -> !ids.contains(page.id()));
+        freed.keySet().retainAll(ids);
     }
 
     /** Visits the key and content of each changed page. The content is empty if the page was freed. */
     public void forEachChange(BiConsumer<Bytes, Bytes> action) {
-        changed.values().forEach(pages -> pages.forEach(action));
+        written.forEach((key, page) -> action.accept(key, page.content()));
+        freed.forEach(
+                (id, numbers) -> numbers.forEach(number -> action.accept(PageKeys.page(id, number), Bytes.EMPTY)));
     }
 
     public int changes() {
-        int count = 0;
-        for (Map<Bytes, Bytes> pages : changed.values()) {
+        int count = written.size();
+        for (PageNumbers pages : freed.values()) {
             count += pages.size();
         }
         return count;

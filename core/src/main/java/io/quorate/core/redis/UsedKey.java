@@ -7,22 +7,32 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key that an {@link AtomicCommand} has used: its earlier record, and its new value. Only the {@link Keyspace}
- * changes it.
+ * A key that an {@link AtomicCommand} has used: what matters of its earlier record, and its current value. Only
+ * the {@link Keyspace} changes it.
  */
 public final class UsedKey {
+
+    /** The heap memory of a key or a value, without its bytes. */
+    static final int HEAP_BYTES = 144;
+
+    private static final Lifetime KEEP = new Lifetime.Keep();
+
     final Bytes storedKey;
     boolean isRead;
-    Optional<Record> before = Optional.empty();
+    boolean existed;
+    boolean wasCollection;
+    long expiresBeforeMillis = Record.NEVER;
     boolean isChanged;
+
+    /** The ID of the pages of the value that the first change replaced; null if it saw no value. */
+    @Nullable Bytes replacedId;
 
     @Nullable Value value;
 
-    Lifetime lifetime = new Lifetime.Keep();
+    Lifetime lifetime = KEEP;
 
     UsedKey(Bytes storedKey) {
         this.storedKey = storedKey;
@@ -34,13 +44,12 @@ public final class UsedKey {
 
     /** Whether the key must be written. A key that was created and deleted again need not. */
     public boolean isChanged() {
-        return isChanged && (value != null || !isRead || before.isPresent());
+        return isChanged && (value != null || !isRead || existed);
     }
 
     /** Whether the atomic command stores a collection, or deletes one. */
     public boolean changesCollection() {
-        Value subject = value == null ? before.map(Record::value).orElse(null) : value;
-        return subject != null && CollectionType.of(subject).isPresent();
+        return value == null ? wasCollection : CollectionType.of(value).isPresent();
     }
 
     /** Returns the write that commits a changed key. */
@@ -48,6 +57,17 @@ public final class UsedKey {
         return value == null
                 ? new Command.Delete(storedKey, Condition.ALWAYS)
                 : new Command.Put(storedKey, value, Condition.ALWAYS, lifetime);
+    }
+
+    /** Replaces the value; returns by how much that increases the heap memory. */
+    long set(@Nullable Value newValue) {
+        long before = heapBytes(value);
+        value = newValue;
+        return heapBytes(newValue) - before;
+    }
+
+    private static long heapBytes(@Nullable Value value) {
+        return value == null ? 0 : HEAP_BYTES + (long) value.bytes().length();
     }
 
     long changedBytes() {

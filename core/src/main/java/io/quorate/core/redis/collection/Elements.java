@@ -26,6 +26,9 @@ final class Elements {
 
     static final Reply NONE = new Reply.Array(List.of());
 
+    /** The heap memory of a position that a command has found or picked, with its part of the reply. */
+    static final long POSITION_BYTES = 96;
+
     private Elements() {}
 
     /** Rejects fields, members or values that are too long to be stored. */
@@ -103,8 +106,9 @@ final class Elements {
             Optional<Bytes> value = keyspace.budget().isExceeded()
                     ? Optional.empty()
                     : collection.dictionary().get(field);
+            keyspace.collectionPages().hold(value.orElse(Bytes.EMPTY).length());
             bytes[0] += value.orElse(Bytes.EMPTY).length();
-            if (bytes[0] > Budget.MAX_READ_BYTES) {
+            if (keyspace.budget().isShort() && bytes[0] > Budget.MAX_READ_BYTES) {
                 keyspace.budget().exceed(Budget.READS_TOO_MUCH);
             }
             return format.apply(value);

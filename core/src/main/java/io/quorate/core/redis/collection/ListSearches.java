@@ -31,7 +31,8 @@ final class ListSearches {
      */
     private static List<Long> find(Tree list, Bytes element, long rank, long count, long maxLength, Keyspace keyspace) {
         List<Long> found = new ArrayList<>();
-        long wanted = count == 0 ? Budget.MAX_ELEMENTS + 1L : Math.min(count, Budget.MAX_ELEMENTS + 1L);
+        long most = keyspace.budget().isShort() ? Budget.MAX_ELEMENTS + 1L : Long.MAX_VALUE;
+        long wanted = count == 0 ? most : Math.min(count, most);
         long limit = maxLength == 0 ? list.size() : Math.min(maxLength, list.size());
         long matches = 0;
         long compared = 0;
@@ -39,21 +40,36 @@ final class ListSearches {
                 compared < limit && found.size() < wanted;
                 chunk = Math.min(chunk * CHUNK_GROWTH, MAX_CHUNK)) {
             long end = Math.min(limit, compared + chunk);
-            List<Item> items = rank > 0
-                    ? list.examine(compared, end)
-                    : list.examine(list.size() - end, list.size() - compared).reversed();
-            for (Item item : items) {
-                if (item.value().equals(element) && ++matches >= Math.abs(rank) && found.size() < wanted) {
-                    found.add(rank > 0 ? compared : list.size() - 1 - compared);
+            List<Long> positions = rank > 0
+                    ? matches(list, element, compared, end)
+                    : matches(list, element, list.size() - end, list.size() - compared)
+                            .reversed();
+            for (long position : positions) {
+                if (++matches >= Math.abs(rank)
+                        && found.size() < wanted
+                        && keyspace.collectionPages().hold(Elements.POSITION_BYTES)) {
+                    found.add(position);
                 }
-                compared++;
             }
+            compared = end;
         }
-        if (found.size() > Budget.MAX_ELEMENTS) {
+        if (keyspace.budget().isShort() && found.size() > Budget.MAX_ELEMENTS) {
             keyspace.budget().exceed("more than " + Budget.MAX_ELEMENTS + " elements match: give a smaller count");
             return List.of();
         }
         return found;
+    }
+
+    private static List<Long> matches(Tree list, Bytes element, long from, long to) {
+        List<Long> positions = new ArrayList<>();
+        long[] position = {from};
+        list.visit(from, to, item -> {
+            if (item.value().equals(element)) {
+                positions.add(position[0]);
+            }
+            position[0]++;
+        });
+        return positions;
     }
 
     static Reply positions(Arguments arguments, Keyspace keyspace) throws CommandException {

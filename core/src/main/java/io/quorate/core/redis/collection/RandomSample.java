@@ -72,11 +72,14 @@ record RandomSample(long count, boolean withValues) {
         if (size == 0 || count >= size) {
             return dictionary.range(0, size);
         }
-        if (Math.abs(count) > Budget.MAX_ELEMENTS) {
+        if (keyspace.budget().isShort() && Math.abs(count) > Budget.MAX_ELEMENTS) {
             keyspace.budget().exceed("at most " + Budget.MAX_ELEMENTS + " elements can be picked at a time");
             return List.of();
         }
-        int picks = (int) Math.abs(count);
+        int picks = Math.clamp(Math.abs(count), 0, Integer.MAX_VALUE);
+        if (!keyspace.budget().isShort() && !keyspace.collectionPages().hold(picks * Elements.POSITION_BYTES)) {
+            return List.of();
+        }
         Bytes seed = Bytes.utf8(Integer.toString(keyspace.randomSeed()));
         Collection<Long> positions = count < 0
                 ? LongStream.range(0, picks)
@@ -89,7 +92,7 @@ record RandomSample(long count, boolean withValues) {
                 position -> read.computeIfAbsent(
                         position, _ -> dictionary.range(position, position + 1).getFirst()));
         keyspace.collectionPages().admit(collection.type(), (long) picks - read.size());
-        if (Elements.bytes(items) > Budget.MAX_READ_BYTES) {
+        if (keyspace.budget().isShort() && Elements.bytes(items) > Budget.MAX_READ_BYTES) {
             keyspace.budget().exceed(Budget.READS_TOO_MUCH);
         }
         return keyspace.budget().isExceeded() ? List.of() : items;

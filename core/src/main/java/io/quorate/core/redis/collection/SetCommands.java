@@ -170,7 +170,8 @@ public final class SetCommands {
             String name, String summary, Function<List<Dictionary>, List<Item>> operation) {
         LeaderCommand command = (arguments, keyspace) -> {
             List<Item> members = operation.apply(open(arguments.from(2), keyspace));
-            if (Elements.bytes(members) + MEMBER_OVERHEAD_BYTES * members.size() > Budget.MAX_CHANGED_BYTES) {
+            if (keyspace.budget().isShort()
+                    && Elements.bytes(members) + MEMBER_OVERHEAD_BYTES * members.size() > Budget.MAX_CHANGED_BYTES) {
                 keyspace.budget()
                         .exceed("the result has more than " + Budget.MAX_CHANGED_BYTES + " bytes: use SSCAN and SADD");
                 return Reply.NULL;

@@ -191,7 +191,7 @@ final class SortedSetOperations {
     private List<Entry> counted(List<Entry> entries) {
         memberBytes +=
                 entries.stream().mapToLong(entry -> entry.member().length()).sum();
-        if (memberBytes > Budget.MAX_READ_BYTES) {
+        if (keyspace.budget().isShort() && memberBytes > Budget.MAX_READ_BYTES) {
             keyspace.budget().exceed(Budget.READS_TOO_MUCH);
         }
         return entries;

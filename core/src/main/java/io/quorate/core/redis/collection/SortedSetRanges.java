@@ -83,8 +83,8 @@ final class SortedSetRanges {
             StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
             IndexRange range = ranks.apply(set);
             if (range.size() > 0) {
-                List<Entry> entries = range.size() == set.size() ? List.of() : set.range(range.from(), range.to());
-                keyspace.save(arguments.at(1), set.without(range, entries, keyspace), event);
+
+                keyspace.save(arguments.at(1), set.without(range, keyspace), event);
             }
             return new Reply.Int(range.size());
         };

@@ -72,7 +72,7 @@ public record StoredSortedSet(StoredCollection stored) {
         long bytes = entries.stream()
                 .mapToLong(entry -> 2L * (Long.BYTES + entry.member().length()))
                 .sum();
-        if (bytes > Budget.MAX_CHANGED_BYTES) {
+        if (keyspace.budget().isShort() && bytes > Budget.MAX_CHANGED_BYTES) {
             keyspace.budget()
                     .exceed("the result has more than " + Budget.MAX_CHANGED_BYTES
                             + " bytes: store it in parts, with ZADD");
@@ -136,11 +136,23 @@ public record StoredSortedSet(StoredCollection stored) {
         return before.isPresent();
     }
 
-    /**
-     * Removes a range of ranks, and returns the collection to save.
-     *
-     * @param entries those of the range; not needed if it is the whole set
-     */
+    /** Removes a range of ranks, and returns the collection to save. A long request does not keep the entries. */
+    StoredCollection without(IndexRange range, Keyspace keyspace) {
+        if (range.size() < size()) {
+            if (keyspace.budget().isShort()) {
+                return without(range, range(range.from(), range.to()), keyspace);
+            }
+            stored.primary()
+                    .visit(
+                            range.from(),
+                            range.to(),
+                            item -> stored.dictionary()
+                                    .remove(Entry.ofKey(item.key()).member()));
+        }
+        return without(range, List.of(), keyspace);
+    }
+
+    /** @param entries those of the range that are in the dictionary; not needed if it is the whole set */
     StoredCollection without(IndexRange range, List<Entry> entries, Keyspace keyspace) {
         if (range.size() == size()) {
             return keyspace.newCollection(CollectionType.ZSET);

@@ -155,7 +155,8 @@ final class BitmapCommands {
         }
         int length = sources.stream().mapToInt(Bytes::length).max().orElseThrow();
         // The keyspace counts a key once, however often it is named.
-        if (sources.stream().mapToLong(Bytes::length).sum() > Budget.MAX_READ_BYTES) {
+        if (keyspace.budget().isShort()
+                && sources.stream().mapToLong(Bytes::length).sum() > Budget.MAX_READ_BYTES) {
             keyspace.budget().exceed(Budget.READS_TOO_MUCH);
         } else if (length == 0) {
             KeyCommands.delete(keyspace, arguments.at(2));

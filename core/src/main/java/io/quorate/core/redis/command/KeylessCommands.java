@@ -47,8 +47,11 @@ public final class KeylessCommands {
             if (arguments.at(1).length() > Limits.MAX_KEY_BYTES) {
                 throw CommandException.limit("ERR the channel name is longer than " + Limits.MAX_KEY_BYTES + " bytes");
             }
-            return new Reply.Int(keyspace.publish(
-                    arguments.at(1), Values.parse(arguments.at(2), keyspace).bytes(), isShard));
+            Errors.checkLength(arguments.at(2), keyspace.context().maxValueBytes());
+            if (arguments.at(2).length() > Limits.MAX_VALUE_BYTES) {
+                throw CommandException.limit("ERR the message is longer than " + Limits.MAX_VALUE_BYTES + " bytes");
+            }
+            return new Reply.Int(keyspace.publish(arguments.at(1), arguments.at(2), isShard));
         };
         return CommandFamily.PUBSUB.keyless(name, 3, summary, publish).withFlags("pubsub", CommandSpec.MAY_REPLICATE);
     }

@@ -50,10 +50,14 @@ public final class LeaderCommands {
                         ListingCalls.all(),
                         ScriptCalls.all())
                 .flatMap(List::stream)
-                .forEach(spec -> BY_NAME.put(spec.name(), spec));
+                .forEach(spec -> BY_NAME.put(spec.name(), spec.withHandler(releasingMemory(spec.handler()))));
     }
 
     private LeaderCommands() {}
+
+    private static LeaderCommand releasingMemory(LeaderCommand command) {
+        return (arguments, keyspace) -> keyspace.collectionPages().endCommand(command.run(arguments, keyspace));
+    }
 
     public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
         return Optional.ofNullable(BY_NAME.get(command.keyword(0)));

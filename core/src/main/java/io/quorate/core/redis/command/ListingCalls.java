@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
@@ -92,6 +93,7 @@ public final class ListingCalls {
         Keyspace.Page page = keyspace.page(glob.prefix(), from, limit);
         for (Bytes key : page.keys()) {
             if (keyspace.budget().charge(1) && glob.matches(key, keyspace.budget())) {
+                keyspace.hold(Budget.CHANGE_BYTES + (long) key.length());
                 found.add(new Reply.Bulk(key));
             }
         }

@@ -197,7 +197,11 @@ final class ConsumerGroup {
             tree.removeRange(start(PENDING), start(END));
         } else {
             PageUnavailable.forEach(
-                    items(consumer, StreamId.MIN, StreamId.MAX, MAX_PENDING_CHANGES + 1),
+                    items(
+                            consumer,
+                            StreamId.MIN,
+                            StreamId.MAX,
+                            stream.keyspace().budget().isShort() ? MAX_PENDING_CHANGES + 1 : count),
                     item -> acknowledge(StreamId.of(item)));
         }
         stream.markChanged("xgroup-delconsumer");
@@ -275,7 +279,7 @@ final class ConsumerGroup {
 
     private boolean admitChange() {
         Budget budget = stream.keyspace().budget();
-        if (++pendingChanges > MAX_PENDING_CHANGES) {
+        if (budget.isShort() && ++pendingChanges > MAX_PENDING_CHANGES) {
             budget.exceed("a command can change at most " + MAX_PENDING_CHANGES
                     + " pending entries: use COUNT, or XACK with fewer IDs");
         }

@@ -32,14 +32,21 @@ final class StoredStream {
     /** The entries that approximate trimming removes together, like a node of a stream in Redis. */
     static final int TRIM_BATCH = 100;
 
+    /** Leaves room for other fields next to the largest value. */
+    private static final int MAX_ENTRY_BYTES = 65 << 20;
+
     /** The position of an ID, or a group's count of read entries, that deletions have made unknown. */
     static final long UNKNOWN = -1;
+
+    /** The heap memory of a field or value in a reply, without its bytes. */
+    private static final int FIELD_HEAP_BYTES = 64;
 
     record Entry(StreamId id, Bytes fields, Budget budget) {
 
         Reply reply() {
             List<Reply> fieldsAndValues = new ArrayList<>();
-            for (ByteBuffer from = fields.asBuffer(); from.hasRemaining() && budget.admitField(); ) {
+            for (ByteBuffer from = fields.asBuffer();
+                    from.hasRemaining() && budget.admitField() && budget.retain(FIELD_HEAP_BYTES); ) {
                 fieldsAndValues.add(new Reply.Bulk(BytePacker.readString(from)));
             }
             return Replies.array(id.reply(), new Reply.Array(fieldsAndValues));
@@ -158,8 +165,17 @@ final class StoredStream {
         markChanged("xsetid");
     }
 
-    void append(StreamId id, List<Bytes> fields) {
-        BytePacker packer = new BytePacker(64);
+    void append(StreamId id, List<Bytes> fields) throws CommandException {
+        long bytes = 0;
+        for (Bytes field : fields) {
+            bytes += BytePacker.sizeOf(field);
+        }
+        if (bytes > MAX_ENTRY_BYTES) {
+            throw CommandException.limit(
+                    "ERR the fields and values of an entry have more than " + MAX_ENTRY_BYTES + " bytes");
+        }
+        keyspace.hold(bytes);
+        BytePacker packer = new BytePacker((int) bytes);
         fields.forEach(packer::string);
         entries.put(id.toBytes(), packer.toBytes());
         lastId = id;
@@ -221,9 +237,10 @@ final class StoredStream {
         List<Entry> slice = new ArrayList<>();
         for (Item item : entries.range(from, to)) {
             slice.add(new Entry(StreamId.of(item), item.value(), keyspace.budget()));
+            keyspace.collectionPages().hold(item.value().length());
             readBytes += item.value().length();
         }
-        if (readBytes > Budget.MAX_READ_BYTES) {
+        if (keyspace.budget().isShort() && readBytes > Budget.MAX_READ_BYTES) {
             keyspace.budget().exceed(Budget.READS_TOO_MUCH);
         }
         return slice;

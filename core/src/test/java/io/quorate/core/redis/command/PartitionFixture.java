@@ -1,0 +1,162 @@
+package io.quorate.core.redis.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Limits;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.log.PageKeys;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
+import io.quorate.core.redis.PartitionView;
+import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.UsedKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A partition that commits each command of database 1. As on a leader, one that spends a short budget runs again. */
+final class PartitionFixture implements PartitionView, Budget.Allowance {
+
+    final TreeMap<Bytes, Record> keys = new TreeMap<>();
+    final TreeMap<Bytes, Bytes> pages = new TreeMap<>();
+    int maxValueBytes = 512 << 20;
+    long memoryBytes = Long.MAX_VALUE;
+    long readsUntilCancelled = Long.MAX_VALUE;
+    boolean isAlwaysLong;
+
+    // What the last command has done.
+    boolean wasLong;
+    long reservedBytes;
+    long loggedBytes;
+
+    private long serial;
+
+    /** An argument that is a list stands for its elements. */
+    static Arguments command(Object... arguments) {
+        return new Arguments(Stream.of(arguments)
+                .<Object>flatMap(each -> each instanceof List<?> list ? list.stream() : Stream.of(each))
+                .map(each -> each instanceof Bytes bytes ? bytes : Bytes.utf8(each.toString()))
+                .toList());
+    }
+
+    static Bytes bytes(Random random, int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return Bytes.wrap(bytes);
+    }
+
+    Reply call(Object... arguments) {
+        return run(AtomicCommand.of(command(arguments)));
+    }
+
+    Reply run(AtomicCommand command) {
+        return run(command, isAlwaysLong ? new Budget(this) : new Budget());
+    }
+
+    private Reply run(AtomicCommand command, Budget budget) {
+        wasLong = !budget.isShort();
+        reservedBytes = 0;
+        Keyspace keyspace = new Keyspace(
+                new Keyspace.Context(1, 0, maxValueBytes, KeyspaceEvents.NONE, RedisEnvironment.NONE), this, budget);
+        Reply reply =
+                new Interpreter(keyspace, new Interpreter.Scope("", Permissions.ALL, Map.of(), _ -> true)).run(command);
+        keyspace.releasePages(key -> unexpired(key).map(Record::value));
+        if (budget.isExceeded()) {
+            return budget.isSpent() && budget.isShort() ? run(command, new Budget(this)) : budget.failure();
+        }
+        loggedBytes = keyspace.changedBytes();
+        keyspace.collectionPages()
+                .forEachChange((key, content) -> pages.compute(key, (_, _) -> content.isEmpty() ? null : content));
+        keyspace.droppedIds().forEach(id -> pages.subMap(id, PageKeys.end(id)).clear());
+        Revision revision = new Revision(1, ++serial);
+        keyspace.usedKeys().stream()
+                .filter(UsedKey::isChanged)
+                .forEach(used -> keys.compute(
+                        used.storedKey(),
+                        (_, before) -> used.write() instanceof Command.Put put
+                                ? Record.of(
+                                        put.value(),
+                                        revision,
+                                        0,
+                                        put.lifetime().expiresMillis(0, Optional.ofNullable(before)))
+                                : null));
+        return reply;
+    }
+
+    /** Asserts that exactly one key refers to each page, and that every record fits into a log entry. */
+    void assertConsistent() {
+        Map<Bytes, Bytes> unclaimed = new TreeMap<>(pages);
+        keys.values().stream()
+                .map(Record::value)
+                .filter(Keyspace::isCollection)
+                .forEach(value -> StoredCollection.open(value, (_, key) -> unclaimed.remove(key))
+                        .detach());
+        assertThat(unclaimed.keySet()).as("leaked pages").isEmpty();
+        assertThat(Stream.concat(
+                                pages.values().stream(),
+                                keys.values().stream()
+                                        .map(record -> record.value().bytes()))
+                        .mapToLong(Bytes::length)
+                        .max()
+                        .orElse(0))
+                .isLessThanOrEqualTo(isAlwaysLong ? Limits.MAX_VALUE_BYTES : Budget.MAX_CHANGED_BYTES);
+    }
+
+    @Override
+    public Optional<Record> unexpired(Bytes storedKey) {
+        return Optional.ofNullable(keys.get(storedKey));
+    }
+
+    @Override
+    public Keyspace.Page page(Bytes prefix, Bytes from, int limit) {
+        List<Bytes> found = keys.tailMap(from).keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .limit(limit)
+                .toList();
+        return new Keyspace.Page(
+                found,
+                found.size() < limit
+                        ? Optional.empty()
+                        : Optional.of(found.getLast().successor()));
+    }
+
+    @Override
+    public Optional<Bytes> collectionPage(Bytes pageKey) {
+        readsUntilCancelled--;
+        return Optional.of(Objects.requireNonNull(pages.get(pageKey)));
+    }
+
+    @Override
+    public Bytes newCollectionId(Bytes databasePrefix) {
+        return PageKeys.id(databasePrefix, new Revision(1, 1), ++serial);
+    }
+
+    @Override
+    public long maxWork() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public boolean reserve(long bytes) {
+        reservedBytes += bytes;
+        return reservedBytes <= memoryBytes;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return readsUntilCancelled <= 0;
+    }
+}
