@@ -30,7 +30,8 @@ class PackageStructureTest {
             Map.entry("client", "lock transaction json http timing protocol routing call stream recipe"),
             Map.entry(
                     "core",
-                    "access cluster log collection redis redis.collection redis.stream redis.transfer redis.command "
+                    "access cluster log collection redis redis.collection redis.stream redis.transfer "
+                            + "redis.delivery redis.command "
                             + "backup transaction message scan activity port wire watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
@@ -41,7 +42,7 @@ class PackageStructureTest {
             Map.entry("server.store", ". json rocksdb"),
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
-            Map.entry("simulation", "history machine cluster check transaction client fault . recording lab"),
+            Map.entry("simulation", "history machine cluster check transaction queue client fault . recording lab"),
             Map.entry("cli.command", ". key backup admin run access"),
             Map.entry("acceptance.torture", "machine cluster client fault ."));
 

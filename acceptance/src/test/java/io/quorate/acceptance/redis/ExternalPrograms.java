@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Runs the programs in {@code src/test/programs}, which exit with 0 if their assertions hold. */
 public final class ExternalPrograms {
@@ -25,26 +23,26 @@ public final class ExternalPrograms {
     private ExternalPrograms() {}
 
     public static void run(String file, List<String> urls) throws IOException, InterruptedException {
-        String source = SOURCES.resolve(file).toString();
-        switch (file.substring(file.lastIndexOf('.'))) {
-            case ".py" -> run(List.of(PYTHON, source), urls, Map.of("PYTHONDONTWRITEBYTECODE", "1"));
-            case ".rb" -> run(List.of("ruby", source), urls, Map.of());
-            default ->
-                run(
-                        List.of("node", source),
-                        urls,
-                        Map.of("NODE_PATH", nodeModules().toString()));
+        execute(program(file, urls), RUN_TIMEOUT);
+    }
+
+    static ProcessBuilder program(String file, List<String> arguments) throws IOException, InterruptedException {
+        String interpreter = file.endsWith(".py") ? PYTHON : file.endsWith(".rb") ? "ruby" : "node";
+        ProcessBuilder program =
+                new ProcessBuilder(interpreter, SOURCES.resolve(file).toString());
+        program.command().addAll(arguments);
+        program.environment().put("PYTHONDONTWRITEBYTECODE", "1");
+        if (interpreter.equals("node")) {
+            program.environment().put("NODE_PATH", nodeModules().toString());
         }
+        return program;
     }
 
     /** Runs the default tests of {@code redis-benchmark}, which stops at the first error. Returns its output. */
     static String benchmark(String url, int requests) throws IOException, InterruptedException {
-        return run(List.of("redis-benchmark", "--csv", "-n", Integer.toString(requests), "-u"), List.of(url), Map.of());
-    }
-
-    private static String run(List<String> program, List<String> urls, Map<String, String> environment)
-            throws IOException, InterruptedException {
-        return execute(Stream.concat(program.stream(), urls.stream()).toList(), environment, RUN_TIMEOUT);
+        return execute(
+                new ProcessBuilder("redis-benchmark", "--csv", "-n", Integer.toString(requests), "-u", url),
+                RUN_TIMEOUT);
     }
 
     /** Installs the npm packages into the user's cache, once for each content of {@code package.json}. */
@@ -63,19 +61,18 @@ public final class ExternalPrograms {
                     "--no-audit",
                     "--no-fund",
                     "--ignore-scripts");
-            execute(install, Map.of(), INSTALL_TIMEOUT);
+            execute(new ProcessBuilder(install), INSTALL_TIMEOUT);
             Files.move(partial, installed, StandardCopyOption.ATOMIC_MOVE);
         }
         return installed.resolve("node_modules");
     }
 
-    private static String execute(List<String> command, Map<String, String> environment, Duration timeout)
-            throws IOException, InterruptedException {
+    static String execute(ProcessBuilder program, Duration timeout) throws IOException, InterruptedException {
         Path output = Quorate.freshDirectory("program").resolve("output.txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().putAll(environment);
-        Process process = builder.start();
+        List<String> command = program.command();
+        Process process = program.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             boolean hasEnded = process.waitFor(timeout);
             String printed = Files.readString(output);

@@ -13,7 +13,8 @@ class QueueLimitsIT {
     @Test
     void anOversizedResultCompletesNoJobAndAQueueDrainsOnANearlyFullDisk() throws Exception {
         Path directory;
-        try (ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("queue-limits", "--partitions=4")) {
+        try (ClusterUnderTest cluster =
+                ClusterUnderTest.inOneProcess("queue-limits", "--partitions=4", "--max-value-bytes=1MiB")) {
             directory = cluster.directory();
             run("fill", cluster);
         }

@@ -70,7 +70,7 @@ class RedisProgramsIT {
     private static final String INCREMENT_AND_PUBLISH =
             "local count = redis.call('INCR', KEYS[1]) redis.call('PUBLISH', KEYS[1], count) return count";
 
-    private static final ClusterUnderTest CLUSTER = ClusterUnderTest.up("redis-programs");
+    private static final ClusterUnderTest CLUSTER = ClusterUnderTest.up("redis-programs", "--script-steps=3000000");
 
     @AfterAll
     static void end() {

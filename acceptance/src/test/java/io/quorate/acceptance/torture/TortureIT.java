@@ -52,6 +52,7 @@ class TortureIT {
         assertThat(printed)
                 .contains("restores: 2,")
                 .containsPattern("transfer +[1-9]\\d* applied, [1-9]\\d* atomic reads.* 2 restores")
+                .containsPattern("job +[1-9]\\d* delivered.* [1-9]\\d* long requests")
                 .containsPattern("lock +[1-9]\\d* acquired")
                 .containsPattern("script +[1-9]\\d* applied")
                 .containsPattern("[1-9]\\d* collections compared");

@@ -97,7 +97,9 @@ final class RedisEffects {
 
     private void checkMarker(Bytes key) {
         int database = Databases.of(key);
-        if (database > 0 && log.visible(Databases.prefix(database), scanned).isEmpty()) {
+        if (database > 0
+                && !log.staged(scanned).isDecided()
+                && log.visible(Databases.prefix(database), scanned).isEmpty()) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "partition %d: entry %d stores %s in a database without a marker"

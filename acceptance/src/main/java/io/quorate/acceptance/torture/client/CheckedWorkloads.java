@@ -12,6 +12,7 @@ public record CheckedWorkloads(
         ScriptCounters counters,
         CollectionClients collections,
         SharedQueue queue,
+        ReliableQueue jobs,
         Transfers transfers,
         LockHolders holders)
         implements AutoCloseable {
@@ -22,6 +23,7 @@ public record CheckedWorkloads(
                 new ScriptCounters(cluster, violations),
                 new CollectionClients(cluster, violations),
                 new SharedQueue(cluster, violations),
+                new ReliableQueue(cluster, violations),
                 new Transfers(cluster, violations),
                 new LockHolders(plan, cluster, violations));
     }
@@ -38,6 +40,7 @@ public record CheckedWorkloads(
         counters.start();
         collections.start(seed);
         queue.start();
+        jobs.start();
         transfers.start(seed);
         holders.start();
         ControllerView.await(
@@ -49,6 +52,7 @@ public record CheckedWorkloads(
         counters.check();
         collections.check();
         queue.check();
+        jobs.check();
         transfers.check();
         holders.check();
     }
@@ -62,6 +66,8 @@ public record CheckedWorkloads(
                 collections.counts(),
                 "pop",
                 queue.counts(),
+                "job",
+                jobs.counts(),
                 "transfer",
                 transfers.counts(),
                 "lock",
@@ -75,5 +81,6 @@ public record CheckedWorkloads(
         counters.close();
         collections.close();
         queue.close();
+        jobs.close();
     }
 }

@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
 public final class TorturedCluster implements AutoCloseable {
     static final int REPLICAS = 3;
     static final int WRITE_QUORUM = 2;
+    public static final int REDELIVERED_DATABASE = 2;
+
     /** A worker with less free space than this rejects new values. */
     public static final long DISK_RESERVE_BYTES = 48L << 20;
 

@@ -90,6 +90,10 @@ public final class DeliveryTracker {
         confirmed.add(number);
     }
 
+    public boolean isConfirming() {
+        return !confirmed.isEmpty();
+    }
+
     /** The client may never get the reply. Whatever the pop takes, now or later, is put back by a sweep. */
     public void abandon(long number) {
         open.remove(number);

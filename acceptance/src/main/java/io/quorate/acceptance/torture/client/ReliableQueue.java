@@ -1,0 +1,111 @@
+package io.quorate.acceptance.torture.client;
+
+import io.quorate.acceptance.harness.RedisConnection;
+import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.TorturedCluster;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.cli.Pause;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+
+/**
+ * A list with redelivery, from which no acknowledged job may be lost. Some pushes are long requests, which change one
+ * counter in their first entry and another in their last.
+ */
+public final class ReliableQueue implements AutoCloseable {
+
+    private static final String PUSH = """
+            local first = redis.call('INCR', 'first')
+            for i = 1, ARGV[2] do redis.call('SET', 'padding' .. i, string.rep('x', 450000)) end
+            redis.call('RPUSH', 'jobs', ARGV[1])
+            return first - redis.call('INCR', 'last')""";
+
+    private static final Pattern JOB = Pattern.compile("job-\\d+");
+    private static final long PUSH_PAUSE_MILLIS = 400;
+    private static final int JOBS_PER_LONG_REQUEST = 50;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
+
+    private final Violations violations;
+    private final RedisClients clients;
+    private final AtomicLong jobs = new AtomicLong();
+    private final AtomicLong longRequests = new AtomicLong();
+    private final AtomicLong duplicates = new AtomicLong();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Set<String> received = ConcurrentHashMap.newKeySet();
+
+    public ReliableQueue(TorturedCluster cluster, Violations violations) {
+        this.violations = violations;
+        this.clients = new RedisClients(cluster, violations);
+    }
+
+    public void start() {
+        for (String worker : RunPlan.WORKERS) {
+            clients.start(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> produce(connection));
+            clients.start(worker, TorturedCluster.REDELIVERED_DATABASE, (connection, _) -> {
+                while (!clients.isStopped()) {
+                    clients.call(connection, "BLPOP", "jobs", "1").ifPresent(this::receive);
+                }
+            });
+        }
+    }
+
+    private void produce(RedisConnection connection) throws IOException {
+        while (!clients.isStopped() && Pause.millis(PUSH_PAUSE_MILLIS)) {
+            long number = jobs.getAndIncrement();
+            boolean isLong = number % JOBS_PER_LONG_REQUEST == 0;
+            clients.call(connection, "EVAL", PUSH, "0", "job-" + number, isLong ? "6" : "0")
+                    .ifPresent(difference -> {
+                        acknowledged.add("job-" + number);
+                        longRequests.addAndGet(isLong ? 1 : 0);
+                        if (!difference.equals(":0")) {
+                            violations.violation(
+                                    "a script saw part of a long request: its counters differ by " + difference);
+                        }
+                    });
+        }
+    }
+
+    private void receive(String reply) {
+        JOB.matcher(reply).results().forEach(job -> duplicates.addAndGet(received.add(job.group()) ? 0 : 1));
+    }
+
+    /** Takes the remaining jobs. The clients must be stopped and the cluster healthy. */
+    public void check() {
+        long endNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+        try (RedisConnection connection =
+                clients.connect(RunPlan.WORKERS.getFirst(), TorturedCluster.REDELIVERED_DATABASE)) {
+            while (!received.containsAll(acknowledged) && System.nanoTime() - endNanos < 0) {
+                receive(connection.call("BLPOP", "jobs", "1"));
+            }
+        } catch (IOException e) {
+            violations.violation("the queue with redelivery cannot be read: " + e);
+        }
+        List<String> lost =
+                acknowledged.stream().filter(job -> !received.contains(job)).toList();
+        if (!lost.isEmpty()) {
+            violations.violation("the queue with redelivery lost " + lost);
+        }
+    }
+
+    public Map<String, Long> counts() {
+        return new TreeMap<>(Map.of(
+                "delivered",
+                (long) received.size(),
+                "duplicates",
+                duplicates.get(),
+                "long requests",
+                longRequests.get()));
+    }
+
+    @Override
+    public void close() {
+        clients.close();
+    }
+}

@@ -1,0 +1,144 @@
+package io.quorate.core.redis.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.DeliveryKeys;
+import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.delivery.DeliveryTracker;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two gateways that pop from one database. */
+class RedeliveryTest {
+    private final PartitionFixture partition = new PartitionFixture();
+    private final DeliveryTracker gateway = new DeliveryTracker(1, DeliveryTracker.LEASE_SWEEPS);
+    private final DeliveryTracker other = new DeliveryTracker(-2, DeliveryTracker.LEASE_SWEEPS);
+    private long nowMillis;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "LPOP l",
+                "RPOP l 2",
+                "BLPOP none l 0",
+                "BRPOP l 0",
+                "LMPOP 2 none l left COUNT 2",
+                "BLMPOP 0 1 l RIGHT COUNT 2",
+                "SPOP s",
+                "SPOP s 2",
+                "ZPOPMIN z",
+                "ZPOPMAX z 2",
+                "BZPOPMIN z 0",
+                "BZPOPMAX none z 0",
+                "ZMPOP 1 z MIN COUNT 2",
+                "BZMPOP 0 1 z MAX"
+            })
+    void abandonedPopsAreUndoneExactly(String command) {
+        calls("RPUSH l a b c", "SADD s 1 2 3", "ZADD z -inf a 0.1 b 1e300 c", "PEXPIREAT l 5000");
+        String[] contents = {"LRANGE l 0 -1", "SMEMBERS s", "ZRANGE z 0 -1 WITHSCORES", "PEXPIRETIME l"};
+        List<Reply> before = calls(contents);
+        gateway.abandon(pop(command));
+        gateway.abandon(pop(command));
+        assertThat(calls(contents)).isNotEqualTo(before);
+        sweep(1, gateway);
+        assertThat(calls(contents)).isEqualTo(before);
+        assertThat(gateway.redelivered()).isEqualTo(2);
+    }
+
+    @Test
+    void onlyTheUnconfirmedPopsOfASilentGatewayAreUndone() {
+        calls("RPUSH l a b");
+        gateway.confirm(pop("LPOP l"));
+        pop("LPOP l");
+        sweep(20, gateway, other);
+        sweep(DeliveryTracker.LEASE_SWEEPS - 1, other);
+        assertThat(calls("LLEN l")).containsExactly(Reply.ZERO);
+        sweep(1, other);
+        assertThat(calls("LLEN l", "LINDEX l 0")).containsExactly(Reply.ONE, Reply.bulk("b"));
+    }
+
+    @Test
+    void aDelayedSweepLeavesLaterPopsAndADelayedPopIsUndone() {
+        calls("RPUSH l a b");
+        long late = gateway.begin();
+        gateway.abandon(late);
+        Arguments delayed = gateway.next(0).orElseThrow();
+        pop("LPOP l");
+        partition.run(AtomicCommand.of(gateway.wrap(late, parse("LPOP l"))));
+        partition.run(AtomicCommand.of(delayed));
+        assertThat(calls("LLEN l", "LINDEX l 0")).containsExactly(Reply.ONE, Reply.bulk("b"));
+    }
+
+    @Test
+    void aLargeElementWaitsWhileItsKeyHasAnotherType() {
+        String element = "e".repeat(5 << 20);
+        calls("RPUSH l " + element);
+        gateway.abandon(pop("LPOP l"));
+        calls("SET l text");
+        sweep(2, gateway);
+        assertThat(calls("GETDEL l")).containsExactly(Reply.bulk("text"));
+        sweep(1, gateway);
+        assertThat(calls("LPOP l")).containsExactly(Reply.bulk(element));
+        partition.assertConsistent();
+    }
+
+    @Test
+    void aPendingDeliveryHasAFixedFormat() {
+        calls("RPUSH l a");
+        pop("RPOP l");
+        Bytes field = hex("00000000000000010000000000000001");
+        assertThat(Stream.of(DeliveryKeys.LEASES, DeliveryKeys.ELEMENTS)
+                        .map(key ->
+                                partition.unexpired(Databases.stored(1, key)).orElseThrow())
+                        .flatMap(record ->
+                                StoredCollection.open(record.value(), (_, _) -> null).dictionary().get(field).stream()))
+                .containsExactly(
+                        hex("00000000000000000000000000000001"),
+                        hex("017fffffffffffffff000000055250555348000000016c0000000161"));
+        assertThat(partition.call("DEL", DeliveryKeys.LEASES)).isInstanceOf(Reply.ErrorReply.class);
+    }
+
+    private static Bytes hex(String digits) {
+        return Bytes.wrap(HexFormat.of().parseHex(digits));
+    }
+
+    private long pop(String command) {
+        long number = gateway.begin();
+        assertThat(gateway.popped(number, partition.run(AtomicCommand.of(gateway.wrap(number, parse(command))))))
+                .isTrue();
+        return number;
+    }
+
+    private void sweep(int times, DeliveryTracker... trackers) {
+        for (int i = 0; i < times; i++) {
+            nowMillis += DeliveryTracker.SWEEP_MILLIS;
+            for (DeliveryTracker tracker : trackers) {
+                for (var next = tracker.next(nowMillis); next.isPresent(); next = tracker.next(nowMillis)) {
+                    tracker.ended(
+                            new RedisOutcome.Done(List.of(partition.run(AtomicCommand.of(next.get()))), 0, 0, false),
+                            nowMillis);
+                }
+            }
+        }
+    }
+
+    private List<Reply> calls(String... commands) {
+        return Stream.of(commands)
+                .map(command -> partition.run(AtomicCommand.of(parse(command))))
+                .toList();
+    }
+
+    private static Arguments parse(String command) {
+        return PartitionFixture.command(List.of(command.split(" ", -1)));
+    }
+}
