@@ -84,6 +84,8 @@ class MixedReleasesIT {
             assertThat(failures).isEmpty();
             assertThat(List.of(byClient, byCurl)).allMatch(count -> count.get() > 0);
             assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
+            assertThat(cluster.endOfStart("w1", earlier)).contains("has format version 3");
+            assertThat(cluster.endOfStart("c3", earlier)).contains("format version 6");
         }
     }
 
@@ -100,6 +102,7 @@ class MixedReleasesIT {
         // Both releases write to one backup.
         String backup = Quorate.freshDirectory("mixed-backup").toString();
         cluster.run("backup", "start", backup);
+        assertThat(cluster.level()).isEqualTo(FeatureLevel.V0_3);
         replace(cluster, present, "w4");
         await("the level of the current release").atMost(TIMEOUT).until(() -> cluster.level() == FeatureLevel.CURRENT);
         cluster.run("backup", "stop");

@@ -42,7 +42,7 @@ class ReplacementIT {
             machines.awaitAnswer("c1", "/health", "\"id\":\"c3\"");
             machines.awaitAnswer("c4", "/health", "\"id\":\"c4\"");
 
-            machines.awaitAnswer("c1", "/health", "\"clusterLevel\":" + FeatureLevel.V0_3);
+            machines.awaitAnswer("c1", "/health", "\"clusterLevel\":" + FeatureLevel.CURRENT);
             assertThat(machines.run(0, "controller", "replace", "c3", machines.address("c4")))
                     .contains("c4")
                     .doesNotContain("c3");

@@ -413,9 +413,9 @@ final class ActiveController {
             drains.request().propose(batch);
         } else if (state.cluster().isEmpty()) {
             batch.add(new ClusterCreated(newCluster, initialSettings()));
-            // Every node that may join supports this level, so a new cluster does not wait for their reports.
-            if (rules.oldestPeerLevel() > state.level()) {
-                batch.add(new MetadataRecord.LevelRaised(rules.oldestPeerLevel()));
+            // A new cluster has nothing to roll back to, so it does not wait for the nodes' reports.
+            if (rules.initialLevel() > state.level()) {
+                batch.add(new MetadataRecord.LevelRaised(rules.initialLevel()));
             }
         } else {
             registrations.propose(now, batch, effects);

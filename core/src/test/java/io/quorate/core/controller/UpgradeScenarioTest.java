@@ -136,7 +136,7 @@ class UpgradeScenarioTest {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         controllersRun(cluster, NEW, NEW, Software.UNKNOWN);
 
-        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.V0_3);
+        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.CURRENT);
     }
 
     @Test

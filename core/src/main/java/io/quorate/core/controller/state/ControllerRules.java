@@ -69,7 +69,12 @@ public interface ControllerRules {
         return learner.hasCaughtUp() && learner.matchIndex() >= targetIndex;
     }
 
-    /** Returns the feature level that a worker must support to be accepted, and at which a new cluster starts. */
+    /** Returns the feature level at which a new cluster starts. */
+    default int initialLevel() {
+        return FeatureLevel.CURRENT;
+    }
+
+    /** Returns the feature level that a worker must support to be accepted. */
     default int oldestPeerLevel() {
         return FeatureLevel.OLDEST_PEER;
     }

@@ -19,7 +19,8 @@ import java.util.function.IntFunction;
  * </pre>
  *
  * <p>The version is one more than the {@link FeatureLevel} that the payload needs, so the oldest possible version is
- * written. Version 2 adds the feature level, 3 access rules and drains, 4 salvages and backups, and 5 watermarks. Equal
+ * written. Version 2 adds the feature level, 3 access rules and drains, 4 salvages and backups, and 5 watermarks.
+ * Version 6 adds nothing, but keeps release 0.3.0 from opening the metadata at feature level 5. Equal
  * values have equal encodings. Decoding throws {@link MalformedException}.
  */
 public final class MetadataCodec {

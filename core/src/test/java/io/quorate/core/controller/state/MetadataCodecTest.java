@@ -203,6 +203,18 @@ class MetadataCodecTest {
     }
 
     @Test
+    void featureLevelFiveIsStoredInVersionSix() {
+        MetadataCommand command = new MetadataCommand(8, List.of(new LevelRaised(FeatureLevel.V0_4)));
+        ClusterState state = new ClusterState();
+        state.apply(command, 8);
+
+        assertThat(hex(MetadataCodec.encode(command))).isEqualTo("06010008010805da08bb09");
+        assertThat(hex(MetadataCodec.encode(state))).startsWith("0602");
+        assertThat(MetadataCodec.decodeState(MetadataCodec.encode(state)).contents())
+                .isEqualTo(state.contents());
+    }
+
+    @Test
     void anyCorruptionOfACommandIsDetected() {
         byte[] good = MetadataCodec.encode(COMMAND).toArray();
         Random random = new Random(Long.getLong("quorate.seed", 1));

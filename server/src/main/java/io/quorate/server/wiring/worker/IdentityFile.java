@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
@@ -14,18 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
  * Stores an {@link Identity} as {@code name=value} lines: {@code format}, one line for each component, and finally
  * {@code checksum}, the CRC32C of all preceding lines in 8 hex digits.
  *
- * <p>Format 2 has the same lines as format 1. It is written from feature level 4, so that an earlier release rejects
- * the directory before it reads the log.
+ * <p>All formats have the same lines.
  */
 final class IdentityFile {
-    private static final String FIRST_VERSION = "1";
-    private static final String VERSION = "2";
+    private static final int VERSION = Identity.formatAt(FeatureLevel.CURRENT);
 
     private final Path file;
 
@@ -54,7 +54,7 @@ final class IdentityFile {
             }
         }
         String version = values.getOrDefault("format", "");
-        if (!version.equals(VERSION) && !version.equals(FIRST_VERSION)) {
+        if (IntStream.rangeClosed(1, VERSION).mapToObj(Integer::toString).noneMatch(version::equals)) {
             throw new StartupException("File " + file + " has format version " + version
                     + ", but this release reads version " + VERSION + ". Start the release that wrote it.");
         }
@@ -70,7 +70,7 @@ final class IdentityFile {
                 Long.parseLong(values.getOrDefault("stopped", "0")),
                 // Earlier releases ignore this line and drop it. Their last incarnation counts as confirmed.
                 Long.parseLong(values.getOrDefault("confirmed", required(values, "incarnation"))),
-                version.equals(VERSION));
+                Integer.parseInt(version));
     }
 
     private static String required(Map<String, String> values, String name) {
@@ -92,7 +92,7 @@ final class IdentityFile {
     /** Replaces the file atomically and durably. */
     void write(Identity identity) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("format=" + (identity.isUpgraded() ? VERSION : FIRST_VERSION));
+        lines.add("format=" + identity.format());
         lines.add("worker=" + identity.worker());
         lines.add("disk=" + identity.disk());
         lines.add("incarnation=" + identity.incarnation());

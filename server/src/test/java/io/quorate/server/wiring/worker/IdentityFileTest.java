@@ -29,7 +29,7 @@ class IdentityFileTest {
 
         assertThat(new IdentityFile(path).read())
                 .contains(new Identity(
-                        "w1", new UUID(7, 1), 4_863_963, Optional.empty(), StorageKind.ROCKSDB, 0, 4_863_963, false));
+                        "w1", new UUID(7, 1), 4_863_963, Optional.empty(), StorageKind.ROCKSDB, 0, 4_863_963, 1));
     }
 
     @Test
@@ -55,6 +55,9 @@ class IdentityFileTest {
         file.write(identity.registered(cluster, FeatureLevel.V0_3));
         file.write(file.read().orElseThrow().registered(cluster, 3).stoppedCleanly());
         assertThat(path).content().startsWith("format=2\n");
+        file.write(identity.registered(cluster, FeatureLevel.V0_4));
+        file.write(file.read().orElseThrow().registered(cluster, FeatureLevel.V0_3));
+        assertThat(path).content().startsWith("format=3\n");
     }
 
     @Test
