@@ -20,8 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientMemory {
 
-    /** Twice this fits the largest command together with the largest reply. */
+    /** Twice this fits a command of 8 MiB together with a reply of 16 MiB. */
     public static final long MIN_LIMIT_BYTES = 16L << 20;
+
+    /** As the query buffer of a Redis client. */
+    public static final int MAX_REQUEST_BYTES = 1 << 30;
 
     private static final long MAX_ALLOWANCE_BYTES = 16 << 10;
 
@@ -42,6 +45,11 @@ public final class ClientMemory {
 
         /** Called when it is first in line, and {@link Account#acquire} succeeds. */
         default void resume() {}
+
+        /** Whether the cluster is executing a large request of it. Its turn lasts until that memory is free. */
+        default boolean awaitsLargeRequest() {
+            return false;
+        }
 
         /** Closes the connection at once. */
         void abort();
@@ -77,6 +85,16 @@ public final class ClientMemory {
         Account account = new Account(holder);
         accounts.add(account);
         return account;
+    }
+
+    /** The memory of the largest command or transaction. */
+    public long maxRequestBytes() {
+        return Math.min(MAX_REQUEST_BYTES, limitBytes + limitBytes / 2);
+    }
+
+    /** The memory of the largest reply: a little less than what closes its connection. */
+    public long maxReplyBytes() {
+        return 2 * limitBytes - limitBytes / 8;
     }
 
     /** Other threads may call it, and then get approximate values. */
@@ -115,7 +133,9 @@ public final class ClientMemory {
         turn = account;
         long number = ++turns;
         timer.after(TURN_MILLIS, () -> {
-            if (turns == number) {
+            if (turns == number && turn == account && account.holder.awaitsLargeRequest()) {
+                beginTurn(account);
+            } else if (turns == number) {
                 turn = null;
                 scheduleWakeup();
             }

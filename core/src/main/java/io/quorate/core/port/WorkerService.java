@@ -10,6 +10,7 @@ import io.quorate.core.activity.HotKeys;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -63,6 +64,11 @@ public interface WorkerService {
 
     /** Returns this worker's copy of the partition map. */
     ClusterMap map();
+
+    /** Returns the cluster's feature level, as far as this worker knows it. */
+    default int level() {
+        return FeatureLevel.CURRENT;
+    }
 
     WorkerStatus status();
 

@@ -14,6 +14,15 @@ public record Arguments(List<Bytes> argv) {
         return argv.size();
     }
 
+    /** The size of the arguments and of their lengths. */
+    long bytes() {
+        long sum = 0;
+        for (Bytes argument : argv) {
+            sum += argument.length() + Integer.BYTES;
+        }
+        return sum;
+    }
+
     public Bytes at(int index) {
         return argv.get(index);
     }

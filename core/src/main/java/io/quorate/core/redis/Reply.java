@@ -14,6 +14,9 @@ public sealed interface Reply {
     /** An upper bound of the bytes that the type and length of a reply take. */
     int HEADER_BYTES = 12;
 
+    /** The heap memory that an argument, or an element of a reply, takes in addition to its bytes. */
+    int ELEMENT_BYTES = 48;
+
     Reply OK = new Simple("OK");
     Reply QUEUED = new Simple("QUEUED");
     Reply NULL = new Null();
@@ -110,7 +113,24 @@ public sealed interface Reply {
 
     /** Returns an upper bound of the encoded size. A character takes at most three bytes. */
     static long size(Reply reply) {
-        return HEADER_BYTES
+        return size(reply, HEADER_BYTES);
+    }
+
+    static long size(List<Reply> replies) {
+        return size(replies, HEADER_BYTES);
+    }
+
+    /** Estimates the heap memory that a reply takes, which is more than its {@link #size}. */
+    static long memoryBytes(Reply reply) {
+        return size(reply, ELEMENT_BYTES);
+    }
+
+    static long memoryBytes(List<Reply> replies) {
+        return size(replies, ELEMENT_BYTES);
+    }
+
+    private static long size(Reply reply, int overhead) {
+        return overhead
                 + switch (reply) {
                     case Bulk(Bytes bytes) -> bytes.length();
                     case Simple(String text) -> 3L * text.length();
@@ -119,27 +139,27 @@ public sealed interface Reply {
                     case DoubleReply(String text) -> 3L * text.length();
                     case BigNumber(String digits) -> 3L * digits.length();
                     case Int _, Null _, NullArray _, Bool _ -> 0L;
-                    case Array(List<Reply> items) -> size(items);
-                    case SetReply(List<Reply> items) -> size(items);
-                    case Push(List<Reply> items) -> size(items);
-                    case MapReply(var items) -> sizeOfPairs(items);
-                    case PairArray(var items) -> sizeOfPairs(items);
-                    case NestedMap(var items) -> sizeOfPairs(items);
+                    case Array(List<Reply> items) -> size(items, overhead);
+                    case SetReply(List<Reply> items) -> size(items, overhead);
+                    case Push(List<Reply> items) -> size(items, overhead);
+                    case MapReply(var items) -> sizeOfPairs(items, overhead);
+                    case PairArray(var items) -> sizeOfPairs(items, overhead);
+                    case NestedMap(var items) -> sizeOfPairs(items, overhead);
                 };
     }
 
-    private static long sizeOfPairs(List<Map.Entry<Reply, Reply>> pairs) {
+    private static long sizeOfPairs(List<Map.Entry<Reply, Reply>> pairs, int overhead) {
         long sum = 0;
         for (Map.Entry<Reply, Reply> pair : pairs) {
-            sum += size(pair.getKey()) + size(pair.getValue());
+            sum += size(pair.getKey(), overhead) + size(pair.getValue(), overhead);
         }
         return sum;
     }
 
-    static long size(List<Reply> replies) {
+    private static long size(List<Reply> replies, int overhead) {
         long sum = 0;
         for (Reply each : replies) {
-            sum += size(each);
+            sum += size(each, overhead);
         }
         return sum;
     }

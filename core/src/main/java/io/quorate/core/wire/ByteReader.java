@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the primitives that {@link ByteWriter} writes.
@@ -18,7 +20,11 @@ public final class ByteReader {
     private static final int UUID_BYTES = 16;
     private static final char REPLACEMENT = '\uFFFD';
 
-    private final ByteBuffer buffer;
+    private ByteBuffer buffer;
+    private @Nullable Supplier<Bytes> fragments;
+
+    /** An upper bound of the bytes in the fragments that follow the buffer. */
+    private long laterBytes;
 
     public ByteReader(Bytes bytes) {
         this.buffer = bytes.asBuffer();
@@ -27,6 +33,13 @@ public final class ByteReader {
     /** Reads from the buffer's position to its limit without moving that position. */
     public ByteReader(ByteBuffer buffer) {
         this.buffer = buffer.slice();
+    }
+
+    /** Reads the fragments of a {@link ByteWriter}, which have at most this size together. */
+    ByteReader(long maxBytes, Supplier<Bytes> fragments) {
+        this(Bytes.EMPTY);
+        this.fragments = fragments;
+        this.laterBytes = maxBytes;
     }
 
     public int u8() {
@@ -104,7 +117,7 @@ public final class ByteReader {
         if (count < 0 || count > max) {
             throw malformed("count " + Long.toUnsignedString(count) + " exceeds the limit of " + max);
         }
-        if (count * minBytesEach > buffer.remaining()) {
+        if (count * minBytesEach > buffer.remaining() + laterBytes) {
             throw malformed("count " + count + " with only " + buffer.remaining() + " bytes left");
         }
         return (int) count;
@@ -201,12 +214,29 @@ public final class ByteReader {
     private byte[] array(int max) {
         int length = count(max, 1);
         byte[] array = new byte[length];
-        buffer.get(array);
+        int filled = 0;
+        while (length - filled > buffer.remaining()) {
+            int count = buffer.remaining();
+            buffer.get(array, filled, count);
+            filled += count;
+            require(1);
+        }
+        buffer.get(array, filled, length - filled);
         return array;
     }
 
     private void require(int bytes) {
         if (buffer.remaining() < bytes) {
+            nextFragment(bytes);
+        }
+    }
+
+    private void nextFragment(int bytes) {
+        if (fragments != null && !buffer.hasRemaining()) {
+            buffer = fragments.get().asBuffer();
+            laterBytes -= buffer.remaining();
+        }
+        if (buffer.remaining() < bytes || laterBytes < 0) {
             throw malformed("truncated input (" + bytes + " more bytes needed)");
         }
     }

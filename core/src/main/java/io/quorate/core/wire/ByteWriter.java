@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A growable, size-limited buffer for encoding. Fixed-width numbers are big-endian.
@@ -28,6 +30,7 @@ public final class ByteWriter {
     private final int maxBytes;
     private byte[] buffer;
     private int size;
+    private @Nullable Consumer<Bytes> fragments;
 
     /** Creates a writer limited to {@link WireLimits#MAX_ENCODED_BYTES}. */
     public ByteWriter() {
@@ -40,6 +43,12 @@ public final class ByteWriter {
         }
         this.maxBytes = maxBytes;
         this.buffer = new byte[Math.min(initialBytes, maxBytes)];
+    }
+
+    /** Creates a writer that empties its buffer into a fragment whenever it is full. No number spans two fragments. */
+    ByteWriter(int fragmentBytes, Consumer<Bytes> fragments) {
+        this(fragmentBytes, fragmentBytes);
+        this.fragments = fragments;
     }
 
     /** Writes the lowest eight bits. */
@@ -134,6 +143,12 @@ public final class ByteWriter {
 
     /** Writes the bytes without a length. */
     public void raw(Bytes bytes) {
+        if (bytes.length() > maxBytes && fragments != null) {
+            for (int from = 0; from < bytes.length(); from += maxBytes) {
+                raw(bytes.slice(from, Math.min(bytes.length(), from + maxBytes)));
+            }
+            return;
+        }
         reserve(bytes.length());
         bytes.copyTo(buffer, size);
         size += bytes.length();
@@ -141,6 +156,10 @@ public final class ByteWriter {
 
     /** Writes the length in bytes, then the text in UTF-8. An unpaired surrogate becomes a question mark. */
     public void text(String text, int maxBytes) {
+        if (fragments != null) {
+            bytes(Bytes.utf8(text), maxBytes);
+            return;
+        }
         int start = size;
         int length = text.length();
         count(length, maxBytes);
@@ -217,6 +236,11 @@ public final class ByteWriter {
     }
 
     private void grow(int bytes) {
+        if (fragments != null) {
+            fragments.accept(toBytes());
+            size = 0;
+            return;
+        }
         if (bytes > maxBytes - size) {
             throw new IllegalStateException(
                     "encoding of " + ((long) size + bytes) + " bytes exceeds the limit of " + maxBytes);

@@ -3,6 +3,8 @@ package io.quorate.core.wire;
 import io.quorate.api.Bytes;
 import io.quorate.core.message.Message;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Encodes a {@link Message} between nodes. The kinds on the hot path are written by hand; {@link ControlCodecV1} describes
@@ -29,6 +31,13 @@ public final class MessageCodecV1 {
         ByteWriter writer = new ByteWriter();
         write(writer, message);
         return writer.toBytes();
+    }
+
+    /** Encodes a Redis request, its reply or pub/sub messages in fragments of at most this size. */
+    public static void encode(Message message, int fragmentBytes, Consumer<Bytes> fragments) {
+        ByteWriter writer = new ByteWriter(fragmentBytes, fragments);
+        write(writer, message);
+        fragments.accept(writer.finish());
     }
 
     /** Appends the message to a connection's buffer, copying keys and values only once. */
@@ -67,6 +76,11 @@ public final class MessageCodecV1 {
     /** Decodes the bytes from the buffer's position to its limit. */
     public static Message decode(ByteBuffer encoded) {
         return decode(new ByteReader(encoded));
+    }
+
+    /** Decodes a message of at most this size, and takes only as many fragments as it has. */
+    public static Message decode(long maxBytes, Supplier<Bytes> fragments) {
+        return decode(new ByteReader(maxBytes, fragments));
     }
 
     private static Message decode(ByteReader reader) {

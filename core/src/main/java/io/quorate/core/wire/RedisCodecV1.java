@@ -7,7 +7,6 @@ import io.quorate.api.Revision;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
@@ -54,7 +53,7 @@ public final class RedisCodecV1 {
     private static final int BLOCKED = 5;
     private static final int WOKEN = 6;
     private static final List<RedisBatch.Wait.Step> STEPS = List.of(RedisBatch.Wait.Step.values());
-    private static final int MAX = WireLimits.MAX_ENCODED_BYTES;
+    private static final int MAX = WireLimits.MAX_FRAGMENTED_BYTES;
 
     private RedisCodecV1() {}
 
@@ -137,8 +136,8 @@ public final class RedisCodecV1 {
             writeCommand(writer, atomicCommand.commands().getFirst());
             return;
         }
-        writer.list(atomicCommand.commands(), AtomicCommand.MAX_COMMANDS, RedisCodecV1::writeCommand);
-        writer.list(atomicCommand.watched().entrySet(), Budget.MAX_KEYS, (_, watched) -> {
+        writer.list(atomicCommand.commands(), MAX, RedisCodecV1::writeCommand);
+        writer.list(atomicCommand.watched().entrySet(), MAX, (_, watched) -> {
             KeyCodecV1.write(writer, watched.getKey());
             OutcomeCodecV1.writeRevision(writer, watched.getValue());
         });
@@ -148,9 +147,9 @@ public final class RedisCodecV1 {
         if (!reader.flag()) {
             return AtomicCommand.of(readCommand(reader));
         }
-        List<Arguments> commands = reader.list(AtomicCommand.MAX_COMMANDS, 1, RedisCodecV1::readCommand);
+        List<Arguments> commands = reader.list(MAX, 1, RedisCodecV1::readCommand);
         Map<Bytes, Revision> watched = new LinkedHashMap<>();
-        for (int left = reader.count(Budget.MAX_KEYS, 1); left > 0; left--) {
+        for (int left = reader.count(MAX, 1); left > 0; left--) {
             watched.put(KeyCodecV1.read(reader), OutcomeCodecV1.readRevision(reader));
         }
         return new AtomicCommand(commands, true, watched);

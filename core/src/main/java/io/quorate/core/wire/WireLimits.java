@@ -5,7 +5,10 @@ package io.quorate.core.wire;
  * rejects it before allocating memory.
  */
 public final class WireLimits {
-    /** The maximum length of any encoding, including a snapshot chunk. */
+    /** The maximum length of a message that is sent in fragments, from feature level 5. */
+    public static final int MAX_FRAGMENTED_BYTES = Integer.MAX_VALUE;
+
+    /** The maximum length of any other encoding, including a snapshot chunk. */
     public static final int MAX_ENCODED_BYTES = 64 << 20;
 
     /** The upper limit of the MAX_VALUE_BYTES setting. An encoding can hold several such values. */

@@ -39,6 +39,11 @@ class ClientMemoryTest {
         }
 
         @Override
+        public boolean awaitsLargeRequest() {
+            return name.equals("executing");
+        }
+
+        @Override
         public void resume() {
             events.add(name + (account.acquire(0) ? " resumes" : " still waits"));
         }
@@ -84,6 +89,17 @@ class ClientMemoryTest {
         wake();
         assertThat(events).containsExactly("stalled resumes", "other resumes");
         assertThat(stalled.account.acquire(0)).isFalse();
+    }
+
+    @Test
+    void aTurnLastsWhileTheClusterExecutesItsRequest() {
+        Connection executing = new Connection("executing", 10 * MIB);
+        assertThat(List.of(executing, new Connection("other", 10 * MIB))).noneMatch(each -> each.account.acquire(0));
+        wake();
+        timeouts.removeFirst().run();
+        wake();
+
+        assertThat(events).containsExactly("executing resumes");
     }
 
     @Test

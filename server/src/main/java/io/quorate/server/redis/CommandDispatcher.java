@@ -6,6 +6,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.BlockingCommand;
@@ -16,6 +17,7 @@ import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +78,7 @@ final class CommandDispatcher {
 
     void dispatch(List<Bytes> args, int bytes) {
         Arguments arguments = new Arguments(args);
-        String name = arguments.keyword(0);
+        String name = args.getFirst().length() > RedisLimits.SMALL_BYTES ? "" : arguments.keyword(0);
         if (HTTP_PREFIXES.contains(name)) {
             ended = true;
             return;
@@ -95,6 +97,7 @@ final class CommandDispatcher {
             if (!spec.get().acceptsArity(arguments.count())) {
                 throw Errors.arity(arguments.name());
             }
+            checkSize(spec.get(), arguments, bytes);
             Optional<Reply> forSubscriber = PubSubCommands.whileSubscribed(arguments, client);
             if (forSubscriber.isPresent()) {
                 reply(family, System.nanoTime(), forSubscriber.get());
@@ -105,7 +108,9 @@ final class CommandDispatcher {
                 throw new CommandException(
                         "ERR the last SELECT failed; nothing was done, and the connection is closed");
             }
-            if (!spec.get().isAllowed(arguments, client.database(), client.permissions())) {
+            boolean mayUseAllKeys =
+                    KeyCalls.isLarge(arguments) && client.permissions().canWrite(Databases.prefix(client.database()));
+            if (!mayUseAllKeys && !spec.get().isAllowed(arguments, client.database(), client.permissions())) {
                 throw notAllowed(name);
             }
             spec.get().checkKeys(arguments, client.database());
@@ -117,6 +122,31 @@ final class CommandDispatcher {
         } catch (CommandException refused) {
             client.transaction().ifPresent(ClientState.Transaction::abort);
             reply(family, System.nanoTime(), refused.reply());
+        }
+    }
+
+    /** Answers a command that was skipped because of its size. */
+    void rejectOversized() {
+        client.transaction().ifPresent(ClientState.Transaction::abort);
+        reply(
+                CommandFamily.OTHER,
+                System.nanoTime(),
+                Errors.failure("OOM the command needs more than "
+                        + client.settings().memory().maxRequestBytes()
+                        + " bytes of memory; nothing was changed. Raise CLIENT_MEMORY"));
+    }
+
+    /** Only a command that runs at a leader, or in slices, may be large. */
+    private void checkSize(CommandSpec<?> spec, Arguments arguments, int bytes) throws CommandException {
+        if (bytes <= RedisLimits.SMALL_BYTES && !KeyCalls.isLarge(arguments)) {
+            return;
+        }
+        boolean mayBeLarge = spec.hasKeys()
+                || (spec.family() == CommandFamily.PUBSUB && !spec.name().equals("PUBSUB"));
+        if (!mayBeLarge || !cluster.acceptsLargeRequests()) {
+            throw new CommandException(
+                    "ERR " + spec.name() + " has at most " + RedisLimits.SMALL_ARGUMENTS + " arguments and "
+                            + RedisLimits.SMALL_BYTES + " bytes" + (mayBeLarge ? RedisLimits.UNTIL_UPGRADED : ""));
         }
     }
 
@@ -154,15 +184,10 @@ final class CommandDispatcher {
             case Prepared.Keyed keyed
             when spec.flags().contains(CommandSpec.BLOCKING)
                     && BlockingCommand.of(arguments).isPresent() -> block(calls.call(keyed), family, startNanos, bytes);
-            case Prepared.Keyed keyed ->
-                send(
-                        timed(
-                                spec,
-                                arguments,
-                                spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed)),
-                        family,
-                        startNanos,
-                        bytes);
+            case Prepared.Keyed keyed -> {
+                Pipeline.Work work = spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed);
+                send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), family, startNanos, bytes);
+            }
             case Prepared.Exclusive(Prepared.Task task) -> {
                 cluster.requirePartitioning();
                 pipeline.addExclusive(
@@ -245,8 +270,13 @@ final class CommandDispatcher {
         return ERROR_PREFIXES.contains(prefix) ? prefix.toLowerCase(Locale.ROOT) : "err";
     }
 
-    private void send(Pipeline.Work work, CommandFamily family, long startNanos, int bytes) {
-        work.start(metered(family, startNanos, pipeline.add(client.protocol(), bytes)));
+    private void send(Pipeline.Work work, boolean isExclusive, CommandFamily family, long startNanos, int bytes) {
+        if (isExclusive) {
+            pipeline.addExclusive(
+                    client.protocol(), bytes, callback -> work.start(metered(family, startNanos, callback)));
+        } else {
+            work.start(metered(family, startNanos, pipeline.add(client.protocol(), bytes)));
+        }
     }
 
     private void control(Prepared.Action action, CommandSpec<?> spec, Arguments arguments, long startNanos, int bytes) {
@@ -257,7 +287,8 @@ final class CommandDispatcher {
             case UNWATCH -> reply(family, startNanos, transactions.unwatch(arguments));
             case EXEC -> {
                 int queuedBytes = Math.toIntExact(client.transactionBytes());
-                send(timed(spec, arguments, transactions.exec()), family, startNanos, bytes + queuedBytes);
+                boolean isLarge = transactions.isLarge();
+                send(timed(spec, arguments, transactions.exec()), isLarge, family, startNanos, bytes + queuedBytes);
             }
             case RESET -> {
                 client.reset();

@@ -22,6 +22,7 @@ import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +35,27 @@ import org.jspecify.annotations.Nullable;
 /** Turns a connection's commands on keys into {@link Call}s to the partitions that have those keys. */
 final class KeyCalls {
 
+    /** The keys or commands that are assigned to partitions before the event loop does other work. */
+    private static final int SLICE_ITEMS = 4_096;
+
+    /** A large command is sent in small parts, a few at a time, or it would occupy the event loops of all leaders. */
+    private static final int PACED_PART_KEYS = 1_024;
+
+    private static final int PACED_PARTS = 2;
+
+    interface Step {
+        void run(int index) throws CommandException;
+    }
+
+    interface Continuation {
+        Pipeline.Work work() throws CommandException;
+    }
+
     /** Some keys of one partition, as indexes into the command's keys. */
     private static final class Part {
         final int partition;
         final List<Integer> indexes = new ArrayList<>();
+        final List<Bytes> args = new ArrayList<>();
         long bytes;
 
         Part(int partition) {
@@ -57,18 +75,56 @@ final class KeyCalls {
         this.queues = pipeline.queues();
     }
 
+    /** Whether the work for a command may run {@linkplain #inSlices in slices}. */
+    static boolean isLarge(Arguments arguments) {
+        return arguments.count() > RedisLimits.SMALL_ARGUMENTS;
+    }
+
     /** Validates a command, and returns the work that sends it. */
     Pipeline.Work of(Prepared.Keyed command) throws CommandException {
         CommandSpec<?> spec = command.spec();
         Arguments arguments = command.arguments();
-        if (spec.span() == CommandSpec.Span.SPLITTABLE && arguments.count() > 1 + spec.step()) {
-            List<Part> parts = split(spec, arguments);
-            if (parts.size() > 1 && !fitsTransaction(spec, arguments, parts)) {
-                return callback -> scatter(spec, arguments, parts, callback);
-            }
+        if (spec.span() != CommandSpec.Span.SPLITTABLE
+                || arguments.count() <= 1 + spec.step()
+                || (client.database() > 0 && cluster.acceptsLargeRequests())) {
+            return whole(command);
         }
+        if (spec.step() == 2) {
+            Values.checkPairs(arguments, client.settings().maxValueBytes());
+        }
+        Splitter splitter = new Splitter(command);
+        int keys = (arguments.count() - 1) / spec.step();
+        if (isLarge(arguments)) {
+            return inSlices(0, keys, splitter::add, splitter::work);
+        }
+        for (int key = 0; key < keys; key++) {
+            splitter.add(key);
+        }
+        return splitter.work();
+    }
+
+    private Pipeline.Work whole(Prepared.Keyed command) throws CommandException {
         Call call = call(command);
         return callback -> queues.add(call, callback);
+    }
+
+    /**
+     * Returns work that runs the step for a range of indexes, over several event loop iterations, and then continues. It
+     * must be exclusive, or later commands would overtake it.
+     */
+    Pipeline.Work inSlices(int from, int to, Step step, Continuation then) {
+        return callback -> cluster.after(1, () -> {
+            int end = Math.min(to, from + SLICE_ITEMS);
+            try {
+                for (int index = from; index < end; index++) {
+                    step.run(index);
+                }
+                (end < to ? inSlices(end, to, step, then) : then.work()).start(callback);
+                pipeline.advance();
+            } catch (CommandException refused) {
+                callback.accept(refused.reply());
+            }
+        });
     }
 
     private boolean fitsTransaction(CommandSpec<?> spec, Arguments arguments, List<Part> parts) {
@@ -129,18 +185,7 @@ final class KeyCalls {
         Set<Integer> found = new LinkedHashSet<>(watched);
         Bytes channel = null;
         for (Prepared.Keyed command : commands) {
-            List<Bytes> keys = client.database() > 0
-                    ? List.of(Databases.prefix(client.database()))
-                    : command.spec().keys(command.arguments());
-            int first = -1;
-            for (Bytes key : keys) {
-                int partition = partitioning.of(key);
-                first = first < 0 ? partition : first;
-                if (partition != first && command.spec().span() == CommandSpec.Span.ONE_PARTITION) {
-                    throw new CommandException(Errors.CROSS_SLOT);
-                }
-                found.add(partition);
-            }
+            addPartitions(command, found);
             channel = command.spec().family() == CommandFamily.PUBSUB
                     ? command.arguments().at(1)
                     : channel;
@@ -154,44 +199,83 @@ final class KeyCalls {
         return found;
     }
 
-    /** Divides the keys by partition, and further until each part fits into one log entry. */
-    private List<Part> split(CommandSpec<?> spec, Arguments arguments) throws CommandException {
-        if (spec.step() == 2) {
-            Values.checkPairs(arguments, client.settings().maxValueBytes());
-        }
+    void addPartitions(Prepared.Keyed command, Set<Integer> found) throws CommandException {
         Partitioning partitioning = cluster.requirePartitioning();
-        // The limits leave room for the marker of the database, and for two keyspace notifications of each key.
-        int maxKeys = Budget.MAX_KEYS - 1;
-        List<Part> parts = new ArrayList<>();
-        Map<Integer, Part> open = new HashMap<>();
-        for (int index = 1; index < arguments.count(); index += spec.step()) {
+        List<Bytes> keys = client.database() > 0
+                ? List.of(Databases.prefix(client.database()))
+                : command.spec().keys(command.arguments());
+        int first = -1;
+        for (Bytes key : keys) {
+            int partition = partitioning.of(key);
+            first = first < 0 ? partition : first;
+            if (partition != first && command.spec().span() == CommandSpec.Span.ONE_PARTITION) {
+                throw new CommandException(Errors.CROSS_SLOT);
+            }
+            found.add(partition);
+        }
+    }
+
+    /** Divides the keys of a command by partition, and further until each part fits into one log entry. */
+    private final class Splitter {
+        private final Prepared.Keyed command;
+        private final CommandSpec<?> spec;
+        private final Arguments arguments;
+        private final List<Part> parts = new ArrayList<>();
+        private final Map<Integer, Part> open = new HashMap<>();
+
+        Splitter(Prepared.Keyed command) {
+            this.command = command;
+            this.spec = command.spec();
+            this.arguments = command.arguments();
+        }
+
+        void add(int keyIndex) throws CommandException {
+            int index = 1 + keyIndex * spec.step();
             Bytes key = Databases.stored(client.database(), arguments.at(index));
             long valueBytes = spec.step() == 2 ? arguments.at(index + 1).length() : 0;
+            // The limits leave room for the marker of the database, and for two keyspace notifications of each key.
             long bytes = spec.mayWrite() ? valueBytes + 3L * key.length() + 4L * Budget.CHANGE_BYTES : 0;
-            Part part = open.get(partitioning.of(key));
-            if (part == null || part.indexes.size() == maxKeys || part.bytes + bytes > Budget.MAX_CHANGED_BYTES) {
-                part = new Part(partitioning.of(key));
-                open.put(part.partition, part);
+            int partition = cluster.requirePartitioning().of(key);
+            Part part = open.get(partition);
+            if (part == null
+                    || part.indexes.size() == (isLarge(arguments) ? PACED_PART_KEYS : Budget.MAX_KEYS - 1)
+                    || part.bytes + bytes > Budget.MAX_CHANGED_BYTES) {
+                part = new Part(partition);
+                part.args.add(arguments.at(0));
+                open.put(partition, part);
                 parts.add(part);
             }
-            part.indexes.add((index - 1) / spec.step());
+            part.indexes.add(keyIndex);
+            for (int offset = 0; offset < spec.step(); offset++) {
+                part.args.add(arguments.at(index + offset));
+            }
             part.bytes += bytes;
         }
-        if (open.size() > 1 && client.settings().strictMultikey()) {
-            throw new CommandException(Errors.CROSS_SLOT);
+
+        Pipeline.Work work() throws CommandException {
+            if (open.size() > 1 && client.settings().strictMultikey()) {
+                throw new CommandException(Errors.CROSS_SLOT);
+            }
+            return parts.size() == 1 || fitsTransaction(spec, arguments, parts)
+                    ? whole(command)
+                    : callback -> scatter(spec, arguments, parts, callback);
         }
-        return parts;
     }
 
     /** Sends each part as a command of its own. The parts are not atomic together. */
     private void scatter(CommandSpec<?> spec, Arguments arguments, List<Part> parts, Consumer<Reply> callback) {
         ReplyAggregator aggregator = new ReplyAggregator((arguments.count() - 1) / spec.step(), parts.size(), callback);
         Call.Kind kind = spec.mayWrite() ? Call.Kind.WRITE : Call.Kind.READ;
-        for (Part part : parts) {
-            List<Bytes> args = new ArrayList<>(List.of(arguments.at(0)));
-            part.indexes.forEach(
-                    index -> args.addAll(arguments.from(1 + index * spec.step()).subList(0, spec.step())));
-            AtomicCommand atomicCommand = AtomicCommand.of(new Arguments(args));
+        Iterator<Part> unsent = parts.iterator();
+        for (int left = isLarge(arguments) ? PACED_PARTS : parts.size(); left > 0; left--) {
+            sendNext(unsent, kind, aggregator);
+        }
+    }
+
+    private void sendNext(Iterator<Part> unsent, Call.Kind kind, ReplyAggregator aggregator) {
+        if (unsent.hasNext()) {
+            Part part = unsent.next();
+            AtomicCommand atomicCommand = AtomicCommand.of(new Arguments(part.args));
             Call call = new Call(
                     part.partition,
                     client.database(),
@@ -199,7 +283,10 @@ final class KeyCalls {
                     kind,
                     List.of(),
                     () -> aggregator.hasFailed() ? AtomicCommand.EMPTY : atomicCommand);
-            queues.add(call, reply -> aggregator.add(part.indexes, reply));
+            queues.add(call, reply -> {
+                sendNext(unsent, kind, aggregator);
+                aggregator.add(part.indexes, reply);
+            });
         }
     }
 
@@ -225,9 +312,9 @@ final class KeyCalls {
         }
 
         void add(List<Integer> indexes, Reply reply) {
-            bytes += Reply.size(reply) - (1L + indexes.size()) * Reply.HEADER_BYTES;
-            if (failure == null && bytes > Budget.MAX_READ_BYTES) {
-                failure = Errors.failure("ERR " + Budget.READS_TOO_MUCH);
+            bytes += Reply.memoryBytes(reply);
+            if (failure == null && bytes > client.settings().memory().maxRequestBytes()) {
+                failure = Pipeline.REPLY_TOO_LARGE;
             }
             if (failure == null) {
                 pipeline.hold(bytes - heldBytes);

@@ -1,6 +1,7 @@
 package io.quorate.server.redis;
 
 import io.quorate.core.port.ClientMemory;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
@@ -19,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pipeline {
 
+    static final Reply.ErrorReply REPLY_TOO_LARGE = Errors.failure(
+            "ERR the command was executed, but its reply is too large for this worker: raise CLIENT_MEMORY");
+
     /** Executes a command; it must call back exactly once. */
     interface Work {
         void start(Consumer<Reply> callback);
     }
 
     /** @param version the RESP version in effect when the command was sent */
-    record Completed(Reply reply, int version) {}
+    record Completed(Reply reply, int version, long memoryBytes) {}
 
     private static final class PendingCommand {
         private final int version;
@@ -40,6 +44,7 @@ final class Pipeline {
     }
 
     private final RedisLimits limits;
+    private final long maxReplyBytes;
     private final ClientMemory.Account memory;
     private final BooleanSupplier canStart;
     private final Consumer<Completed> out;
@@ -69,6 +74,7 @@ final class Pipeline {
             BooleanSupplier canStart,
             Consumer<Completed> out) {
         this.limits = limits;
+        this.maxReplyBytes = cluster.settings().memory().maxReplyBytes();
         this.memory = memory;
         this.canStart = canStart;
         this.out = out;
@@ -156,7 +162,7 @@ final class Pipeline {
                 exclusive = null;
             }
             if (!first.reply.equals(Subscriptions.CONFIRMED)) {
-                out.accept(new Completed(first.reply, first.version));
+                out.accept(new Completed(first.reply, first.version, first.replyBytes));
             }
         }
     }
@@ -176,8 +182,9 @@ final class Pipeline {
     }
 
     private void done(PendingCommand command, Reply reply) {
-        command.reply = reply;
-        command.replyBytes = Reply.size(reply);
+        long bytes = Reply.memoryBytes(reply);
+        command.reply = bytes > maxReplyBytes ? REPLY_TOO_LARGE : reply;
+        command.replyBytes = bytes > maxReplyBytes ? 0 : bytes;
         heldBytes += command.replyBytes;
     }
 }

@@ -13,7 +13,7 @@ import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
-import io.quorate.server.redis.protocol.ReplyWriter;
+import io.quorate.server.redis.protocol.ReplyBuffer;
 import io.quorate.server.redis.pubsub.Subscriber;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -21,7 +21,7 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +31,16 @@ import org.slf4j.LoggerFactory;
  */
 final class RedisConnection implements ClientMemory.Holder {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConnection.class);
-    private static final int FIRST_BUFFER_BYTES = 256;
 
     /** A paused connection reads this far ahead, so that it usually notices when the client closes it. */
     private static final int READ_AHEAD_BYTES = 1 << 10;
 
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
+
+    private static final int MAX_JOINED = 1_024;
+    private static final List<Bytes> JOINABLE = Stream.of("SUBSCRIBE", "subscribe", "UNSUBSCRIBE", "unsubscribe")
+            .map(Bytes::utf8)
+            .toList();
 
     /** Ends a blocked command, and is not sent: clients reconnect when a connection closes, but may give up on an error. */
     private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
@@ -61,11 +65,11 @@ final class RedisConnection implements ClientMemory.Holder {
     private final ClientState client;
     private final Pipeline pipeline;
     private final CommandDispatcher dispatcher;
-    private @Nullable ByteBuf out;
+    private final ReplyBuffer out;
     private boolean flushScheduled;
     private boolean isHeld;
     private boolean writing;
-    private long unsentBytes;
+    private int writingBytes;
     private boolean paused;
     private boolean open = true;
     private boolean closesWhenWritten;
@@ -83,6 +87,7 @@ final class RedisConnection implements ClientMemory.Holder {
         this.shared = shared;
         this.socket = (NetSocketInternal) socket;
         this.memory = shared.settings().memory().open(this);
+        this.out = new ReplyBuffer(this.socket.channelHandlerContext().alloc());
         this.decoder = new CommandDecoder(shared.limits().frameBytes());
         this.client = new ClientState(
                 shared.clients().next(),
@@ -99,8 +104,8 @@ final class RedisConnection implements ClientMemory.Holder {
                 client.cluster(),
                 client.ackTracker(),
                 memory,
-                () -> open && unsentBytes < shared.limits().replyBytes(),
-                this::writeReply);
+                this::canStart,
+                completed -> writeReply(completed, 1));
         this.dispatcher = new CommandDispatcher(client, pipeline, shared.meter());
         shared.clients().add(client);
         socket.handler(this::read);
@@ -132,7 +137,25 @@ final class RedisConnection implements ClientMemory.Holder {
 
     @Override
     public long heldBytes() {
-        return decoder.bufferedBytes() + client.transactionBytes() + pipeline.bytes() + unsentBytes;
+        return decoder.bufferedBytes()
+                + client.transactionBytes()
+                + client.listingBytes()
+                + pipeline.bytes()
+                + out.bytes()
+                + writingBytes;
+    }
+
+    @Override
+    public boolean awaitsLargeRequest() {
+        return pipeline.bytes() > shared.limits().waitingBytes()
+                && !writing
+                && !client.blocking().isBlocked();
+    }
+
+    /** Many clients send a whole pipeline before they read a reply, so replies may pile up while there is memory. */
+    private boolean canStart() {
+        long bytes = out.bytes() + writingBytes;
+        return open && (bytes < shared.limits().replyBytes() || memory.fits(bytes));
     }
 
     @Override
@@ -198,18 +221,41 @@ final class RedisConnection implements ClientMemory.Holder {
         }
         decoder.limit(client.permissions().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
         return switch (decoder.next()) {
-            case Decoded.Complete(List<Bytes> args, int bytes) -> {
-                dispatcher.dispatch(args, bytes);
+            case Decoded.Complete first -> {
+                Decoded.Complete command = isJoinable(first.args()) ? decoder.joinRepeated(first, MAX_JOINED) : first;
+                dispatcher.dispatch(command.args(), command.bytes());
                 updatePermits();
                 closesWhenWritten = dispatcher.isEnded();
                 yield true;
             }
-            case Decoded.NeedsMore _ -> false;
+            case Decoded.Skipped _ -> {
+                dispatcher.rejectOversized();
+                yield true;
+            }
+            case Decoded.NeedsMore _ -> {
+                if (decoder.announcedBytes() > shared.settings().memory().maxRequestBytes()) {
+                    decoder.skip();
+                }
+                yield false;
+            }
             case Decoded.Malformed(String reason) -> {
                 end("ERR " + reason);
                 yield false;
             }
         };
+    }
+
+    /**
+     * A SUBSCRIBE takes a round trip to every partition, and Celery sends one for each task. Consecutive ones have the same
+     * replies as one with all their channels, provided that none fails.
+     */
+    private boolean isJoinable(List<Bytes> args) {
+        return client.subscriber().isSubscribed()
+                && args.size() == 2
+                && JOINABLE.contains(args.getFirst())
+                && client.transaction().isEmpty()
+                && client.permissions().canRead(Bytes.EMPTY)
+                && client.subscriptions().hasRoomFor(MAX_JOINED);
     }
 
     private void applyBackpressure() {
@@ -241,7 +287,7 @@ final class RedisConnection implements ClientMemory.Holder {
         closesWhenWritten = true;
     }
 
-    private void writeReply(Pipeline.Completed completed) {
+    private void writeReply(Pipeline.Completed completed, int receivers) {
         if (!open) {
             return;
         }
@@ -250,14 +296,7 @@ final class RedisConnection implements ClientMemory.Holder {
             return;
         }
         updatePermits();
-        ByteBuf target = out;
-        if (target == null) {
-            target = socket.channelHandlerContext().alloc().buffer(FIRST_BUFFER_BYTES);
-            out = target;
-        }
-        int before = target.writerIndex();
-        ReplyWriter.write(completed.reply(), completed.version(), target);
-        unsentBytes += target.writerIndex() - before;
+        out.add(completed.reply(), completed.version(), completed.memoryBytes(), receivers);
         scheduleFlush();
         memory.update();
     }
@@ -265,16 +304,16 @@ final class RedisConnection implements ClientMemory.Holder {
     /** Writes pub/sub messages between the replies. */
     private final class Messages implements Subscriber.Output {
         @Override
-        public void push(Reply reply) {
+        public void push(Reply reply, int receivers) {
             // Further messages would keep a closing connection open.
             if (!closesWhenWritten || !pipeline.isEmpty()) {
-                writeReply(new Pipeline.Completed(reply, client.protocol()));
+                writeReply(new Pipeline.Completed(reply, client.protocol(), Reply.memoryBytes(reply)), receivers);
             }
         }
 
         @Override
         public long unsentBytes() {
-            return unsentBytes;
+            return out.bytes() - out.firstLargeBytes() + writingBytes;
         }
 
         @Override
@@ -291,7 +330,7 @@ final class RedisConnection implements ClientMemory.Holder {
 
     /** Coalesces the replies of one event loop iteration into one write. */
     private void scheduleFlush() {
-        if (!flushScheduled && !writing && !isHeld && open) {
+        if (!flushScheduled && !isHeld && open) {
             flushScheduled = true;
             shared.context().runOnContext(_ -> flush());
         }
@@ -299,18 +338,29 @@ final class RedisConnection implements ClientMemory.Holder {
 
     private void flush() {
         flushScheduled = false;
-        ByteBuf chunk = out;
-        if (!open || isHeld || chunk == null) {
+        if (!open || isHeld || out.isEmpty()) {
             return;
         }
-        out = null;
+        if (!writing) {
+            write(out.take());
+        }
+        if (writing) {
+            // The client may read nothing until its further commands have been received.
+            processInput();
+        }
+    }
+
+    private void write(ByteBuf chunk) {
         writing = true;
-        int bytes = chunk.readableBytes();
+        writingBytes = chunk.readableBytes();
         progressed();
         socket.writeMessage(chunk).onComplete(_ -> {
             writing = false;
-            unsentBytes -= bytes;
-            if (out != null) {
+            writingBytes = 0;
+            if (out.firstLargeBytes() > 0) {
+                // Unlike a task, a timer lets the event loop poll its sockets first.
+                shared.timer().after(1, this::scheduleFlush);
+            } else if (!out.isEmpty()) {
                 scheduleFlush();
             }
             pipeline.advance();
@@ -322,7 +372,7 @@ final class RedisConnection implements ClientMemory.Holder {
         if (closesWhenWritten) {
             client.blocking().unblock(CLOSING);
         }
-        if (open && closesWhenWritten && pipeline.isEmpty() && out == null && !writing) {
+        if (open && closesWhenWritten && pipeline.isEmpty() && out.isEmpty() && !writing) {
             socket.close();
         }
     }
@@ -369,11 +419,7 @@ final class RedisConnection implements ClientMemory.Holder {
             shared.clients().remove(client);
             client.blocking().disconnected();
             client.subscriptions().closed(client.subscriber());
-            ByteBuf left = out;
-            if (left != null) {
-                left.release();
-                out = null;
-            }
+            out.clear();
         }
     }
 }

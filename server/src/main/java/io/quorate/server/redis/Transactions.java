@@ -17,6 +17,7 @@ import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,7 +81,8 @@ final class Transactions {
     }
 
     private Reply add(ClientState.Transaction transaction, Prepared prepared, Arguments arguments) {
-        Optional<String> error = transaction.add(prepared, arguments);
+        Optional<String> error =
+                transaction.add(prepared, arguments, client.cluster().acceptsLargeRequests());
         if (error.isEmpty() && (transaction.isAborted() || client.memory().mayKeep())) {
             return Reply.QUEUED;
         }
@@ -95,8 +97,9 @@ final class Transactions {
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
         AtomicCommand atomicCommand = AtomicCommand.of(command.arguments());
         List<Bytes> keys = LeaderCommands.storedKeys(atomicCommand, client.database());
-        if (!watched.add(partitions, keys)) {
-            throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys");
+        if (!watched.add(partitions, keys, client.cluster().acceptsLargeRequests())) {
+            throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys"
+                    + RedisLimits.UNTIL_UPGRADED);
         }
         if (!client.memory().mayKeep()) {
             watched.fail();
@@ -117,6 +120,13 @@ final class Transactions {
             }
             callback.accept(Reply.OK);
         });
+    }
+
+    /** Whether the work of {@link #exec} will run {@linkplain KeyCalls#inSlices in slices}. */
+    boolean isLarge() {
+        return client.transaction()
+                .filter(open -> open.commands().size() > RedisLimits.MAX_QUEUED)
+                .isPresent();
     }
 
     /** Ends the transaction, and returns the work that executes it. */
@@ -144,14 +154,24 @@ final class Transactions {
         if (keyed.isEmpty() && watched.partitions().isEmpty()) {
             return callback -> callback.accept(combine(commands, List.of()));
         }
-        List<Arguments> arguments =
-                keyed.stream().map(Prepared.Keyed::arguments).toList();
-        Call call = calls.call(
-                calls.partitions(keyed, watched.partitions()),
-                keyed,
-                () -> watched.hasFailed()
-                        ? AtomicCommand.EMPTY
-                        : new AtomicCommand(arguments, true, watched.revisions()));
+        if (commands.size() <= RedisLimits.MAX_QUEUED) {
+            return send(commands, keyed, watched, calls.partitions(keyed, watched.partitions()));
+        }
+        Set<Integer> found = new LinkedHashSet<>(watched.partitions());
+        return calls.inSlices(
+                0,
+                keyed.size(),
+                index -> calls.addPartitions(keyed.get(index), found),
+                () -> send(commands, keyed, watched, calls.partitions(found.isEmpty() ? keyed : List.of(), found)));
+    }
+
+    private Pipeline.Work send(
+            List<Prepared> commands, List<Prepared.Keyed> keyed, ClientState.Watched watched, Set<Integer> partitions)
+            throws CommandException {
+        // The WATCH commands that are still in flight add their revisions before this is sent.
+        var atomicCommand =
+                new AtomicCommand(keyed.stream().map(Prepared.Keyed::arguments).toList(), true, watched.revisions());
+        Call call = calls.call(partitions, keyed, () -> watched.hasFailed() ? AtomicCommand.EMPTY : atomicCommand);
         return callback -> queues.add(call, reply -> {
             if (watched.hasFailed()) {
                 callback.accept(Errors.failure(Errors.ABORTED));

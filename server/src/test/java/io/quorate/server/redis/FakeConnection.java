@@ -151,7 +151,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
     }
 
     @Override
-    public void push(Reply reply) {
+    public void push(Reply reply, int receivers) {
         ReplyWriter.write(reply, client.protocol(), out);
     }
 

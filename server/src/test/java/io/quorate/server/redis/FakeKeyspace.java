@@ -20,6 +20,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -98,10 +99,16 @@ final class FakeKeyspace implements WorkerService {
     long scanned;
 
     int acks = 2;
+    int level = FeatureLevel.CURRENT;
     int partitions = PARTITIONS;
     private final Partitioning partitioning = new Partitioning(PARTITIONS);
     private final Map<Bytes, Bytes> collectionPages = new TreeMap<>();
     private long index = 40;
+
+    @Override
+    public int level() {
+        return level;
+    }
 
     int partition(String key) {
         return partitioning.of(Bytes.utf8(key));

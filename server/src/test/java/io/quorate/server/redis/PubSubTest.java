@@ -213,11 +213,32 @@ class PubSubTest {
     }
 
     @Test
-    void subscriptionsAndPatternsAreLimited() {
-        String channels =
-                IntStream.rangeClosed(0, 65_536).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+    void manySubscriptionsAreSharedAndEndedInSlices() {
+        one.send(IntStream.range(0, 140_000).mapToObj(i -> " c" + i).collect(Collectors.joining("", "SUBSCRIBE", "")));
+        peers.run(0);
+        assertThat(w1.subscriptions().metrics().subscriptions()).isBetween(1L, 10_000L);
+        peers.run(1_000);
+        assertThat(one.replies()).endsWith("c139999 :140000");
+        SharedState late = peers.add("w9", FakeConnection.SCRIPTS);
+        peers.run(1_000);
+        assertThat(IntStream.range(0, 140_000)
+                        .mapToLong(i -> countReceivers(late, "c" + i))
+                        .sum())
+                .isEqualTo(140_000);
 
-        assertThat(call(one, "SUBSCRIBE " + channels)).startsWith("-ERR a connection can have at most 65536");
+        call(one, "RESET");
+        assertThat(call(one, "SUBSCRIBE c139999")).endsWith(":1");
+        peers.publish("c139998", "x", false);
+        peers.run(1_000);
+        assertThat(one.replies()).isEmpty();
+        assertThat(List.of(countReceivers(w2, "c139998"), countReceivers(w2, "c139999")))
+                .containsExactly(0L, 1L);
+        assertThat(w1.subscriptions().metrics().subscriptions()).isEqualTo(1);
+    }
+
+    @Test
+    void subscriptionsAndPatternsAreLimited() {
+        assertThat(call(one, "SUBSCRIBE" + " c".repeat(700_000))).endsWith("raise CLIENT_MEMORY");
         assertThat(call(one, "SUBSCRIBE a " + "x".repeat(5_000)))
                 .startsWith("-ERR the channel name or pattern is longer");
         assertThat(call(one, "PSUBSCRIBE *" + "a".repeat(1_024))).startsWith("-ERR the patterns of a connection");

@@ -3,6 +3,7 @@ package io.quorate.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Problem;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -148,7 +149,8 @@ class TransactionsTest {
     }
 
     @Test
-    void aTransactionHasLimits() {
+    void belowLevelFiveATransactionHasFixedLimits() {
+        cluster.level = FeatureLevel.V0_3;
         connection.call("MULTI");
         IntStream.range(0, RedisLimits.MAX_QUEUED)
                 .forEach(i -> assertThat(connection.call("PING")).isEqualTo("+QUEUED"));

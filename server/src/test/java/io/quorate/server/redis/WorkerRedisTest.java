@@ -118,7 +118,8 @@ class WorkerRedisTest {
     }
 
     @Test
-    void aClientThatDoesNotReadIsPaused() throws IOException {
+    void aClientThatDoesNotReadIsPaused() throws Exception {
+        start(1 << 20);
         cluster.store("k", "v".repeat(30 << 10));
         int commands = 2_000;
         try (Socket socket = connect()) {
@@ -184,6 +185,43 @@ class WorkerRedisTest {
         try (Socket socket = connect()) {
             send(socket, "*2\r\n$4\r\nECHO\r\n$" + FRAME_BYTES + "\r\n");
             assertThat(receiveAll(socket)).isEqualTo("-ERR Protocol error: invalid bulk length\r\n");
+        }
+    }
+
+    @Test
+    void aCommandBeyondTheClientMemoryIsSkippedAndAbortsItsTransaction() throws Exception {
+        start(20 << 10);
+        try (Socket socket = connect()) {
+            send(socket, "MULTI\r\n*4\r\n$3\r\nSET\r\n$1\r\nk\r\n$50000\r\n");
+            assertThat(receive(socket, 5)).isEqualTo("+OK\r\n");
+            send(socket, "x".repeat(50_000) + "\r\n$2\r\nNX\r\nEXEC\r\nQUIT\r\n");
+            assertThat(receiveAll(socket)).matches("-OOM .*Raise CLIENT_MEMORY\r\n-EXECABORT .*\r\n\\+OK\r\n");
+        }
+        assertThat(cluster.runs).isEmpty();
+    }
+
+    @Test
+    void aReplyBeyondTheClientMemoryBecomesAnError() throws Exception {
+        start(20 << 10);
+        cluster.store("k", "v".repeat(50_000));
+        try (Socket socket = connect()) {
+            send(socket, "GET k\r\nQUIT\r\n");
+            assertThat(receiveAll(socket)).endsWith("raise CLIENT_MEMORY\r\n+OK\r\n");
+        }
+    }
+
+    @Test
+    void aClientMaySendAWholePipelineBeforeItReads() throws IOException {
+        cluster.store("k", "v".repeat(1 << 20));
+        try (Socket socket = connect()) {
+            Deque<Runnable> steps = new ArrayDeque<>();
+            cluster.held = Optional.of(steps);
+            vertx.setPeriodic(
+                    1,
+                    _ -> context.runOnContext(
+                            _ -> Optional.ofNullable(steps.poll()).ifPresent(Runnable::run)));
+            send(socket, "GET k\r\nWAIT 0 0\r\n".repeat(60) + "BLPOP q 0\r\n");
+            Waiting.until(() -> server.blockedClients() == 1);
         }
     }
 

@@ -47,8 +47,8 @@ public final class ClientState {
         }
 
         /** Counts keys whose revisions have been requested; returns false if there are too many. */
-        public boolean add(Set<Integer> inPartitions, List<Bytes> keys) {
-            if (requested + keys.size() > RedisLimits.MAX_WATCHED) {
+        public boolean add(Set<Integer> inPartitions, List<Bytes> keys, boolean mayBeLarge) {
+            if (!mayBeLarge && requested + keys.size() > RedisLimits.MAX_WATCHED) {
                 return false;
             }
             partitions.addAll(inPartitions);
@@ -96,7 +96,7 @@ public final class ClientState {
         }
 
         /** Queues a command, or returns the error for the limit that it exceeds. */
-        public Optional<String> add(Prepared command, Arguments arguments) {
+        public Optional<String> add(Prepared command, Arguments arguments, boolean mayBeLarge) {
             if (aborted) {
                 return Optional.empty();
             }
@@ -108,11 +108,16 @@ public final class ClientState {
             replyBytes += knownBytes;
             memoryBytes +=
                     commandBytes + knownBytes + ENTRY_BYTES + (long) arguments.count() * CommandDecoder.ARGUMENT_BYTES;
-            if (commands.size() > RedisLimits.MAX_QUEUED
-                    || bytes > RedisLimits.MAX_QUEUED_BYTES
-                    || memoryBytes > RedisLimits.MAX_QUEUED_MEMORY_BYTES) {
+            if (memoryBytes > ClientMemory.MAX_REQUEST_BYTES) {
+                return Optional.of(
+                        "ERR a transaction takes at most " + ClientMemory.MAX_REQUEST_BYTES + " bytes of memory");
+            }
+            if (!mayBeLarge
+                    && (commands.size() > RedisLimits.MAX_QUEUED
+                            || bytes > RedisLimits.MAX_QUEUED_BYTES
+                            || memoryBytes > RedisLimits.MAX_QUEUED_MEMORY_BYTES)) {
                 return Optional.of("ERR a transaction has at most " + RedisLimits.MAX_QUEUED + " commands and "
-                        + RedisLimits.MAX_QUEUED_BYTES + " bytes");
+                        + RedisLimits.MAX_QUEUED_BYTES + " bytes" + RedisLimits.UNTIL_UPGRADED);
             }
             return replyBytes > Budget.MAX_READ_BYTES
                     ? Optional.of("ERR the replies of a transaction have at most " + Budget.MAX_READ_BYTES + " bytes")
@@ -140,6 +145,7 @@ public final class ClientState {
     private Bytes libraryVersion = Bytes.EMPTY;
     private String lastCommand = "";
     private int database;
+    private long listingBytes;
     private boolean invalidDatabase;
     private Caller caller;
 
@@ -299,6 +305,15 @@ public final class ClientState {
     /** The memory of the watched keys and the open transaction. */
     public long transactionBytes() {
         return watched.memoryBytes + (transaction == null ? 0 : transaction.memoryBytes);
+    }
+
+    /** The memory of the keys that KEYS has found so far. */
+    public long listingBytes() {
+        return listingBytes;
+    }
+
+    void listingBytes(long bytes) {
+        listingBytes = bytes;
     }
 
     public ClientMemory.Account memory() {

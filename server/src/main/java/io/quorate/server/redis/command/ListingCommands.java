@@ -25,10 +25,8 @@ import java.util.function.Consumer;
 
 /** Commands on the whole keyspace. */
 final class ListingCommands {
-    /** Limits on the reply to KEYS. */
-    static final int MAX_KEYS = 100_000;
-
-    private static final long MAX_KEYS_BYTES = 16L << 20;
+    /** KEYS is not refused below this size, however short memory is. Only a few run at a time. */
+    private static final long UNCOUNTED_KEYS_BYTES = 21L << 20;
 
     private ListingCommands() {}
 
@@ -83,21 +81,27 @@ final class ListingCommands {
                 .listings
                 .inTurn(
                         client,
-                        (cluster, ackTracker, callback) -> new KeysScan(scans, glob, callback).page(Bytes.EMPTY));
+                        (cluster, ackTracker, callback) ->
+                                new KeysScan(client, scans, glob, callback).page(Bytes.EMPTY));
     }
 
     /** Collects the reply to KEYS page by page. */
     private static final class KeysScan {
         private final DatabaseScans scans;
+        private final ClientState client;
         private final Glob glob;
         private final Consumer<Reply> callback;
         private final List<Reply> found = new ArrayList<>();
         private long bytes;
 
-        KeysScan(DatabaseScans scans, Glob glob, Consumer<Reply> callback) {
+        KeysScan(ClientState client, DatabaseScans scans, Glob glob, Consumer<Reply> callback) {
+            this.client = client;
             this.scans = scans;
             this.glob = glob;
-            this.callback = callback;
+            this.callback = reply -> {
+                client.listingBytes(0);
+                callback.accept(reply);
+            };
         }
 
         void page(Bytes from) {
@@ -119,15 +123,15 @@ final class ListingCommands {
                     glob,
                     each -> {
                         found.add(new Reply.Bulk(each.key()));
-                        bytes += each.key().length();
+                        bytes += each.key().length() + Reply.ELEMENT_BYTES;
                     },
                     () -> next(scan));
         }
 
         private void next(MergedScan scan) {
-            if (found.size() > MAX_KEYS || bytes > MAX_KEYS_BYTES) {
-                callback.accept(Errors.failure(
-                        "ERR there are more than " + MAX_KEYS + " such keys, or they are long: use SCAN"));
+            client.listingBytes(bytes > UNCOUNTED_KEYS_BYTES ? bytes : 0);
+            if (client.listingBytes() > 0 && !client.memory().mayKeep()) {
+                callback.accept(Errors.failure("OOM there are too many such keys: use SCAN, or raise CLIENT_MEMORY"));
             } else {
                 scan.next().ifPresentOrElse(this::page, () -> callback.accept(new Reply.Array(found)));
             }

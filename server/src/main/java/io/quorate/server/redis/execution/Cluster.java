@@ -7,6 +7,7 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.ClientMemory;
@@ -76,6 +77,10 @@ public final class Cluster {
     /** Whether the client is still connected. */
     public boolean isOpen() {
         return isOpen.getAsBoolean();
+    }
+
+    public boolean acceptsLargeRequests() {
+        return service.level() >= FeatureLevel.V0_4;
     }
 
     public ClusterMap map() {

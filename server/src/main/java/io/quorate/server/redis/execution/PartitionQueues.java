@@ -209,9 +209,11 @@ public final class PartitionQueues {
         cluster.run(first.caller(), request, outcome -> {
             List<Reply> replies = replies(request, outcome);
             // A read can wait for memory without holding any, and run again.
-            long bytes = request.writes() ? 0 : Reply.size(replies);
+            long bytes = request.writes() ? 0 : Reply.memoryBytes(replies);
             reservedBytes -= queue.discardedBytes;
-            queue.discardedBytes = bytes > 2 * queue.discardedBytes && !memory.fits(bytes) ? bytes : 0;
+            boolean fitsLater =
+                    !memory.fits(bytes) && bytes <= cluster.settings().memory().maxReplyBytes();
+            queue.discardedBytes = bytes > 2 * queue.discardedBytes && fitsLater ? bytes : 0;
             complete(queue, queue.discardedBytes > 0 ? List.of() : replies);
         });
     }
@@ -230,6 +232,10 @@ public final class PartitionQueues {
                 break;
             }
             AtomicCommand atomicCommand = call.atomicCommand().get();
+            if (!atomicCommands.isEmpty() && atomicCommand.bytes() > REQUEST_BYTES) {
+                // A leader that has no memory for it would refuse the others too.
+                break;
+            }
             atomicCommands.add(atomicCommand);
             bytes += atomicCommand.bytes();
             writes |= call.kind().writes();

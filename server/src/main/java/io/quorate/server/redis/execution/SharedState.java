@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * even if the worker has no Redis port.
  */
 public record SharedState(PeerQueries peers, SharedScripts scripts, Subscriptions subscriptions) {
-    /** See {@link Subscriptions#Subscriptions} for the last two parameters. */
+    /** See {@link Subscriptions#Subscriptions} for the last two parameters. Subscriptions may take twice {@code maxUnsentBytes}. */
     public static SharedState of(
             PeerQueries peers,
             Scheduler scheduler,
@@ -26,6 +26,10 @@ public record SharedState(PeerQueries peers, SharedScripts scripts, Subscription
         return new SharedState(
                 peers,
                 new SharedScripts(engine, peers),
-                new Subscriptions(leaders, new SubscriptionCounts(peers, scheduler), scheduler, maxUnsentBytes));
+                new Subscriptions(
+                        leaders,
+                        new SubscriptionCounts(peers, scheduler, 2 * maxUnsentBytes),
+                        scheduler,
+                        maxUnsentBytes));
     }
 }

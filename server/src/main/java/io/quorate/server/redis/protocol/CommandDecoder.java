@@ -1,6 +1,7 @@
 package io.quorate.server.redis.protocol;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,9 @@ public final class CommandDecoder {
          */
         record Complete(List<Bytes> args, int bytes) implements Decoded {}
 
+        /** The end of a command that was {@linkplain #skip skipped}. */
+        record Skipped() implements Decoded {}
+
         /** The rest of a command has not arrived yet. */
         record NeedsMore() implements Decoded {}
 
@@ -27,10 +31,10 @@ public final class CommandDecoder {
     }
 
     /** The memory that an argument takes in addition to its bytes. */
-    public static final int ARGUMENT_BYTES = 48;
+    public static final int ARGUMENT_BYTES = Reply.ELEMENT_BYTES;
 
-    /** Includes the command name. */
-    static final int MAX_ARGUMENTS = 65_536;
+    /** As in Redis. */
+    private static final int MAX_BULK_BYTES = 512 << 20;
 
     /** The maximum size of an inline command or a length header. */
     static final int MAX_LINE_BYTES = 64 << 10;
@@ -49,6 +53,7 @@ public final class CommandDecoder {
     private List<Bytes> args = new ArrayList<>();
     private int frameBytes;
     private int argumentsLeft;
+    private boolean isSkipping;
     private int bulkBytes = NO_LINE;
     private Optional<Decoded.Malformed> error = Optional.empty();
 
@@ -77,7 +82,9 @@ public final class CommandDecoder {
 
     private void ensureCapacity(int more) {
         int needed = end - start + more;
-        moveTo(needed <= buffer.length ? buffer : new byte[Math.max(needed, (end - start) * 2)]);
+        int wanted =
+                bulkBytes > end - start ? Math.min(bulkBytes + MAX_LINE_BYTES, (end - start) * 2) : (end - start) * 2;
+        moveTo(needed <= buffer.length ? buffer : new byte[Math.max(needed, wanted)]);
     }
 
     private void moveTo(byte[] target) {
@@ -92,6 +99,20 @@ public final class CommandDecoder {
     /** Returns the memory of the commands that have not been returned yet, without spare capacity. */
     public int bufferedBytes() {
         return end - start + frameBytes + args.size() * ARGUMENT_BYTES;
+    }
+
+    /** Returns the memory that the partly received command will take at least. */
+    public long announcedBytes() {
+        return isSkipping
+                ? 0
+                : (long) frameBytes + Math.max(0, bulkBytes) + (long) (args.size() + argumentsLeft) * ARGUMENT_BYTES;
+    }
+
+    /** Discards the partly received command up to its end. Most clients read no error before they have sent it all. */
+    public void skip() {
+        isSkipping = true;
+        args = new ArrayList<>();
+        frameBytes = 0;
     }
 
     public boolean hasPartialCommand() {
@@ -112,6 +133,32 @@ public final class CommandDecoder {
             moveTo(start == end ? NO_BYTES : new byte[end - start]);
         }
         return found;
+    }
+
+    /**
+     * Returns the command that was just decoded, extended by the arguments of the buffered commands that repeat it. It and
+     * they must each have one argument of fewer than 1,000 bytes.
+     */
+    public Decoded.Complete joinRepeated(Decoded.Complete first, int maxArguments) {
+        List<Bytes> joined = new ArrayList<>(first.args());
+        Bytes head = Bytes.utf8("*2\r\n$" + joined.getFirst().length() + "\r\n" + joined.getFirst() + "\r\n$");
+        int bytes = first.bytes();
+        while (first.bytes() < 1_000
+                && joined.size() < maxArguments
+                && continuesWith(head)
+                && next() instanceof Decoded.Complete more) {
+            joined.add(more.args().getLast());
+            bytes += more.bytes();
+        }
+        return new Decoded.Complete(joined, bytes);
+    }
+
+    /** Whether these bytes follow, and then a length of up to three digits. */
+    private boolean continuesWith(Bytes head) {
+        int at = start + head.length();
+        return at + 3 < end
+                && head.equalTo(buffer, start, head.length())
+                && (buffer[at + 1] == '\r' || buffer[at + 2] == '\r' || buffer[at + 3] == '\r');
     }
 
     private Decoded find() {
@@ -146,7 +193,7 @@ public final class CommandDecoder {
 
     private Optional<Decoded> multibulk(int from, int to) {
         Optional<Integer> count = number(from, to);
-        if (count.isEmpty() || count.get() > MAX_ARGUMENTS) {
+        if (count.isEmpty() || count.get() > maxFrameBytes / ARGUMENT_BYTES) {
             return Optional.of(protocolError("invalid multibulk length"));
         }
         argumentsLeft = Math.max(0, count.get());
@@ -174,6 +221,12 @@ public final class CommandDecoder {
                 return notYet;
             }
         }
+        if (isSkipping) {
+            int skipped = Math.min(end - start, bulkBytes);
+            start += skipped;
+            scanned = start;
+            bulkBytes -= skipped;
+        }
         if (end - start < bulkBytes + 2) {
             return Optional.of(NEEDS_MORE);
         }
@@ -181,7 +234,9 @@ public final class CommandDecoder {
         if (buffer[contentEnd] != '\r' || buffer[contentEnd + 1] != '\n') {
             return Optional.of(protocolError("an argument does not end where its length says"));
         }
-        args.add(Bytes.copyOf(buffer, start, bulkBytes));
+        if (!isSkipping) {
+            args.add(Bytes.copyOf(buffer, start, bulkBytes));
+        }
         frameBytes += bulkBytes;
         start = contentEnd + 2;
         scanned = start;
@@ -203,7 +258,9 @@ public final class CommandDecoder {
         }
         int contentEnd = buffer[lineEnd - 1] == '\r' ? lineEnd - 1 : lineEnd;
         Optional<Integer> length = number(start + 1, contentEnd);
-        if (length.isEmpty() || length.get() < 0 || length.get() > maxFrameBytes - frameBytes) {
+        if (length.isEmpty()
+                || length.get() < 0
+                || length.get() > Math.min(MAX_BULK_BYTES, maxFrameBytes - frameBytes)) {
             return Optional.of(protocolError("invalid bulk length"));
         }
         bulkBytes = length.get();
@@ -213,7 +270,10 @@ public final class CommandDecoder {
     }
 
     private Decoded complete() {
-        Decoded complete = new Decoded.Complete(Collections.unmodifiableList(args), frameBytes);
+        Decoded complete = isSkipping
+                ? new Decoded.Skipped()
+                : new Decoded.Complete(Collections.unmodifiableList(args), frameBytes);
+        isSkipping = false;
         args = new ArrayList<>();
         frameBytes = 0;
         return complete;

@@ -3,11 +3,18 @@ package io.quorate.server.redis.protocol;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.quorate.core.redis.Reply;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Encodes replies as RESP2 or RESP3. */
+/** Encodes replies as RESP2 or RESP3. An instance encodes one large reply in chunks. */
 public final class ReplyWriter {
     public static final int RESP2 = 2;
 
@@ -17,9 +24,53 @@ public final class ReplyWriter {
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final String TEXT_FORMAT = "txt:";
 
-    private ReplyWriter() {}
+    private final int version;
+
+    /** The remaining elements of the aggregates that have been begun, innermost first. */
+    private final Deque<Iterator<Reply>> open = new ArrayDeque<>();
+
+    /** The rest of a string that has been begun. */
+    private @Nullable ByteBuffer string;
+
+    ReplyWriter(Reply reply, int version) {
+        this.version = version;
+        open.push(List.of(reply).iterator());
+    }
+
+    /** Continues until the buffer has about this size; returns whether the reply is complete. */
+    boolean writeChunk(ByteBuf out, int chunkBytes) {
+        while (!open.isEmpty() && out.readableBytes() < chunkBytes) {
+            if (string != null) {
+                out.writeBytes(string.limit(
+                        Math.min(string.capacity(), string.position() + chunkBytes - out.readableBytes())));
+                if (string.position() == string.capacity()) {
+                    out.writeBytes(LINE_END);
+                    string = null;
+                }
+            } else if (open.element().hasNext()) {
+                Reply next = open.element().next();
+                if (next instanceof Reply.Bulk(var bytes)) {
+                    number(out, '$', bytes.length());
+                    string = bytes.asBuffer();
+                } else {
+                    open.push(begin(next, version, out));
+                }
+            } else {
+                open.pop();
+            }
+        }
+        return open.isEmpty();
+    }
 
     public static void write(Reply reply, int version, ByteBuf out) {
+        for (Iterator<Reply> elements = begin(reply, version, out); elements.hasNext(); ) {
+            write(elements.next(), version, out);
+        }
+    }
+
+    /** Writes a reply without its elements, and returns those. */
+    private static Iterator<Reply> begin(Reply reply, int version, ByteBuf out) {
+        Iterator<Reply> elements = Collections.emptyIterator();
         switch (reply) {
             case Reply.Simple(String text) -> line(out, '+', text);
             case Reply.ErrorReply(String text) -> line(out, '-', text);
@@ -36,15 +87,17 @@ public final class ReplyWriter {
                 line(out, version == RESP3 ? '#' : ':', version == RESP3 ? (value ? "t" : "f") : (value ? "1" : "0"));
             case Reply.DoubleReply(String text) -> numeral(',', text, version, out);
             case Reply.BigNumber(String digits) -> numeral('(', digits, version, out);
-            case Reply.Array(var items) -> items('*', items, version, out);
-            case Reply.SetReply(var items) -> items('~', items, version, out);
-            case Reply.Push(var items) -> items('>', items, version, out);
-            case Reply.MapReply(var pairs) -> pairs(pairs, version, out);
-            case Reply.PairArray(var pairs) when version == RESP3 -> items('*', Reply.nested(pairs), version, out);
-            case Reply.PairArray(var pairs) -> pairs(pairs, version, out);
-            case Reply.NestedMap(var pairs) when version == RESP3 -> pairs(pairs, version, out);
-            case Reply.NestedMap(var pairs) -> items('*', Reply.nested(pairs), version, out);
+            case Reply.Array(var items) -> elements = items('*', items, version, out);
+            case Reply.SetReply(var items) -> elements = items('~', items, version, out);
+            case Reply.Push(var items) -> elements = items('>', items, version, out);
+            case Reply.MapReply(var pairs) -> elements = pairs(pairs, version, out);
+            case Reply.PairArray(var pairs)
+            when version == RESP3 -> elements = items('*', Reply.nested(pairs), version, out);
+            case Reply.PairArray(var pairs) -> elements = pairs(pairs, version, out);
+            case Reply.NestedMap(var pairs) when version == RESP3 -> elements = pairs(pairs, version, out);
+            case Reply.NestedMap(var pairs) -> elements = items('*', Reply.nested(pairs), version, out);
         }
+        return elements;
     }
 
     private static void numeral(char kind, String text, int version, ByteBuf out) {
@@ -55,9 +108,9 @@ public final class ReplyWriter {
         }
     }
 
-    private static void items(char kind, List<Reply> items, int version, ByteBuf out) {
+    private static Iterator<Reply> items(char kind, List<Reply> items, int version, ByteBuf out) {
         number(out, version == RESP3 ? kind : '*', items.size());
-        items.forEach(each -> write(each, version, out));
+        return items.iterator();
     }
 
     private static void text(String text, int version, ByteBuf out) {
@@ -68,13 +121,14 @@ public final class ReplyWriter {
         out.writeBytes(LINE_END);
     }
 
-    private static void pairs(List<Map.Entry<Reply, Reply>> pairs, int version, ByteBuf out) {
+    private static Iterator<Reply> pairs(List<Map.Entry<Reply, Reply>> pairs, int version, ByteBuf out) {
         int size = pairs.size();
         number(out, version == RESP3 ? '%' : '*', version == RESP3 ? size : 2L * size);
-        for (Map.Entry<Reply, Reply> each : pairs) {
-            write(each.getKey(), version, out);
-            write(each.getValue(), version, out);
-        }
+        return IntStream.range(0, 2 * size)
+                .mapToObj(at -> at % 2 == 0
+                        ? pairs.get(at / 2).getKey()
+                        : pairs.get(at / 2).getValue())
+                .iterator();
     }
 
     /** Writes a line. Line breaks within the text become spaces, since they would end it. */

@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 public final class Subscriber {
     /** The connection, for what is written outside the order of its commands. */
     public interface Output {
-        void push(Reply reply);
+        /** @param receivers the connections that get the same reply, and share its memory */
+        void push(Reply reply, int receivers);
 
+        /** Leaves out one large message, which is no sign of a slow client. */
         long unsentBytes();
 
         /** While this is set, nothing is written to the socket. */
@@ -24,7 +26,7 @@ public final class Subscriber {
 
     final Output output;
     final Supplier<Permissions> permissions;
-    final Set<Topic> topics = new LinkedHashSet<>();
+    Set<Topic> topics = new LinkedHashSet<>();
     int patternCost;
     boolean isClosed;
 
@@ -61,9 +63,19 @@ public final class Subscriber {
         return isChanged;
     }
 
+    /** Removes all topics, and returns them. */
+    Set<Topic> clear() {
+        Set<Topic> ended = topics;
+        topics = new LinkedHashSet<>();
+        patterns = 0;
+        shardChannels = 0;
+        patternCost = 0;
+        return ended;
+    }
+
     /** Confirms a change. As in Redis, shard channels are counted apart from channels and patterns. */
     void confirm(Topic.Kind kind, String action, Reply name) {
         int count = kind == Topic.Kind.SHARD_CHANNEL ? shardChannels : topics.size() - shardChannels;
-        output.push(new Reply.Push(List.of(Reply.bulk(kind.prefix + action), name, new Reply.Int(count))));
+        output.push(new Reply.Push(List.of(Reply.bulk(kind.prefix + action), name, new Reply.Int(count))), 1);
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.server.redis.peers.PeerQueries;
 import io.quorate.server.redis.peers.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,17 +36,33 @@ public final class SubscriptionCounts {
 
     private static final long PERIOD_NANOS = 50 * Now.NANOS_PER_MILLI;
 
+    /** The least memory for subscriptions. */
+    private static final long MIN_BYTES = 40 << 20;
+
+    /** The memory of the topics in one message. */
+    private static final long MESSAGE_BYTES = 1 << 20;
+
+    /** The pause between the messages to a worker that needs all counts. */
+    private static final long RESEND_PAUSE_MILLIS = 10;
+
+    /** The most names in a worker's answer to PUBSUB CHANNELS, which are sorted on the event loop. */
+    private static final int MAX_LISTED = 131_072;
+
     /** The counts of one worker. */
     private static final class Table {
         final Map<Topic, Integer> counts = new HashMap<>();
         final Map<Topic, Integer> patterns = new LinkedHashMap<>();
+        long memoryBytes;
 
         Map<Topic, Integer> of(Topic.Kind kind) {
             return kind == Topic.Kind.PATTERN ? patterns : counts;
         }
 
         void put(Topic topic, int count) {
-            of(topic.kind()).compute(topic, (_, _) -> count == 0 ? null : count);
+            Integer before = count == 0
+                    ? of(topic.kind()).remove(topic)
+                    : of(topic.kind()).put(topic, count);
+            memoryBytes += (Integer.signum(count) - (before == null ? 0 : 1)) * topic.memoryBytes();
         }
 
         int count(Topic topic) {
@@ -55,20 +72,28 @@ public final class SubscriptionCounts {
 
     private final PeerQueries peers;
     private final Scheduler scheduler;
+    private final long maxBytes;
+    private final Map<String, Iterator<Topic>> resending = new HashMap<>();
     private final Table local = new Table();
     private final Map<String, Table> remote = new HashMap<>();
-    private final Map<Topic, Integer> unshared = new LinkedHashMap<>();
+    private final List<Topic> unshared = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private @Nullable List<Topic> localPatterns;
     private long periodStartNanos;
     private long steps;
 
-    public SubscriptionCounts(PeerQueries peers, Scheduler scheduler) {
+    public SubscriptionCounts(PeerQueries peers, Scheduler scheduler, long maxBytes) {
+        this.maxBytes = Math.max(MIN_BYTES, maxBytes);
         this.peers = peers;
         this.scheduler = scheduler;
         this.periodStartNanos = scheduler.nanos();
-        peers.onMissed(
-                worker -> peers.sendOneWay(worker, query(Kind.ALL_COUNTS, List.of(local.counts, local.patterns))));
+        peers.onMissed(worker -> {
+            List<Topic> all = new ArrayList<>(local.patterns.keySet());
+            all.addAll(local.counts.keySet());
+            Iterator<Topic> topics = all.iterator();
+            resending.put(worker, topics);
+            resend(worker, Kind.ALL_COUNTS, topics);
+        });
         peers.serve(Kind.CHANGED_COUNTS, this::received);
         peers.serve(Kind.ALL_COUNTS, (worker, pairs) -> {
             remote.keySet().removeIf(each -> each.equals(worker) || !peers.isRegistered(each));
@@ -82,21 +107,41 @@ public final class SubscriptionCounts {
         peers.serve(Kind.TOPICS, (_, filter) -> matching(Topic.decode(filter.get(0))));
     }
 
-    private static PeerQuery query(Kind kind, List<Map<Topic, Integer>> tables) {
+    /** The memory for the subscriptions of one worker. Those of a larger worker are counted only up to it. */
+    long maxBytes() {
+        return maxBytes;
+    }
+
+    private void resend(String worker, Kind kind, Iterator<Topic> topics) {
+        if (topics.equals(resending.get(worker)) && peers.isConnected(worker)) {
+            peers.sendOneWay(worker, query(kind, topics));
+            if (topics.hasNext()) {
+                scheduler.after(RESEND_PAUSE_MILLIS, () -> resend(worker, Kind.CHANGED_COUNTS, topics));
+                return;
+            }
+        }
+        resending.remove(worker, topics);
+    }
+
+    /** Returns the current counts of as many topics as fit into one message. */
+    private PeerQuery query(Kind kind, Iterator<Topic> topics) {
         List<Bytes> pairs = new ArrayList<>();
-        tables.forEach(table -> table.forEach((topic, count) -> {
+        for (long bytes = 0; bytes < MESSAGE_BYTES && topics.hasNext(); ) {
+            Topic topic = topics.next();
             pairs.add(topic.encode());
-            pairs.add(Bytes.utf8(count.toString()));
-        }));
+            pairs.add(Bytes.utf8(Integer.toString(local.count(topic))));
+            bytes += topic.memoryBytes();
+        }
         return new PeerQuery(kind, pairs);
     }
 
     private Reply received(String worker, List<Bytes> pairs) {
         Table table = remote.computeIfAbsent(worker, _ -> new Table());
         for (int at = 0; at < pairs.size(); at += 2) {
-            table.put(
-                    Topic.decode(pairs.get(at)),
-                    Integer.parseInt(pairs.get(at + 1).toString()));
+            Topic topic = Topic.decode(pairs.get(at));
+            if (table.memoryBytes < maxBytes || table.count(topic) > 0) {
+                table.put(topic, Integer.parseInt(pairs.get(at + 1).toString()));
+            }
         }
         return Reply.OK;
     }
@@ -108,7 +153,7 @@ public final class SubscriptionCounts {
         if (unshared.isEmpty()) {
             scheduler.after(0, this::share);
         }
-        unshared.put(topic, count);
+        unshared.add(topic);
     }
 
     /** Calls back once the workers that can be reached have received the changes of this iteration. */
@@ -121,7 +166,12 @@ public final class SubscriptionCounts {
     }
 
     private void share() {
-        PeerQuery query = query(Kind.CHANGED_COUNTS, List.of(unshared));
+        Iterator<Topic> topics = unshared.iterator();
+        PeerQuery query = query(Kind.CHANGED_COUNTS, topics);
+        while (topics.hasNext()) {
+            peers.broadcast(query);
+            query = query(Kind.CHANGED_COUNTS, topics);
+        }
         List<Runnable> callbacks = List.copyOf(waiting);
         unshared.clear();
         waiting.clear();
@@ -219,6 +269,8 @@ public final class SubscriptionCounts {
                 names.add(new Reply.Bulk(topic.name()));
             }
         }
-        return new Reply.Array(names);
+        return names.size() > MAX_LISTED
+                ? Errors.failure("ERR more than " + MAX_LISTED + " channels of a worker match; use a narrower pattern")
+                : new Reply.Array(names);
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.server.redis.peers.Scheduler;
 import io.quorate.server.redis.pubsub.PubSubMetrics.Reason;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +39,8 @@ public final class Subscriptions {
     /** A keyspace notification's channel is longer than its key. */
     static final int MAX_NAME_BYTES = Limits.MAX_KEY_BYTES + 32;
 
-    static final int MAX_PER_CONNECTION = 65_536;
-    static final int MAX_PER_WORKER = 131_072;
-
-    /** The limit of the names of all distinct topics, which are sent to other workers in one message. */
-    static final long MAX_TOTAL_NAME_BYTES = 4 << 20;
+    /** The subscriptions that change before the event loop does other work. */
+    private static final int SLICE_TOPICS = 2_048;
 
     /** Limits of the sum of {@link Topic#cost}, and so of the time that a message takes to match. */
     static final int MAX_COST_PER_CONNECTION = 1_024;
@@ -54,15 +51,17 @@ public final class Subscriptions {
     static final long MAX_UNSENT_BYTES = 32 << 20;
 
     private final SubscriptionCounts counts;
+    private final Scheduler scheduler;
     private final FeedDriver feed;
     private final long maxTotalUnsentBytes;
     private final PubSubMetrics metrics = new PubSubMetrics();
     private final Map<Topic, Set<Subscriber>> byTopic = new HashMap<>();
-    /** One copy of each topic, which all its subscribers share. */
-    private final Map<Topic, Topic> interned = new HashMap<>();
 
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
-    private long nameBytes;
+
+    /** Includes the subscriptions that have been admitted, and wait for their slice. */
+    private long memoryBytes;
+
     private long patternCost;
 
     /** An upper bound of the unsent output of all subscribers. */
@@ -78,6 +77,7 @@ public final class Subscriptions {
             Scheduler scheduler,
             long maxTotalUnsentBytes) {
         this.counts = counts;
+        this.scheduler = scheduler;
         this.feed = new FeedDriver(leaders, scheduler, new Delivery());
         this.maxTotalUnsentBytes = maxTotalUnsentBytes;
     }
@@ -98,53 +98,71 @@ public final class Subscriptions {
                 callback.accept(Errors.failure("ERR " + exceeded.orElse("the connection is closed")));
                 return;
             }
-            subscriber.output.hold(true);
-            subscriber.checked = Permissions.NONE;
-            for (Topic topic : topics) {
-                change(subscriber, interned.computeIfAbsent(topic, Function.identity()), true);
-                subscriber.confirm(topic.kind(), "subscribe", new Reply.Bulk(topic.name()));
-            }
-            releaseWhenCounted(subscriber, callback);
+            memoryBytes += topics.stream().mapToLong(Topic::memoryBytes).sum();
+            inSlices(subscriber, topics.iterator(), topic -> add(subscriber, topic), callback);
         });
     }
 
-    /** The client sees its confirmations only once every leader counts them in the reply to PUBLISH. */
-    private void releaseWhenCounted(Subscriber subscriber, Consumer<Reply> callback) {
+    private void add(Subscriber subscriber, Topic topic) {
+        memoryBytes -= topic.memoryBytes();
+        if (!subscriber.isClosed) {
+            subscriber.checked = subscriber.checked.canRead(topic.prefix()) ? subscriber.checked : Permissions.NONE;
+            change(subscriber, topic, true);
+            subscriber.confirm(topic.kind(), "subscribe", new Reply.Bulk(topic.name()));
+        }
+    }
+
+    /** The client sees the confirmations of a slice only once every leader counts them in the reply to PUBLISH. */
+    private void inSlices(
+            Subscriber subscriber, Iterator<Topic> topics, Consumer<Topic> step, Consumer<Reply> callback) {
+        subscriber.output.hold(true);
+        slice(topics, step);
         counts.whenShared(() -> {
             subscriber.output.hold(false);
-            callback.accept(CONFIRMED);
+            if (topics.hasNext()) {
+                scheduler.after(1, () -> inSlices(subscriber, topics, step, callback));
+            } else {
+                callback.accept(CONFIRMED);
+            }
         });
+    }
+
+    private static void slice(Iterator<Topic> topics, Consumer<Topic> step) {
+        for (int count = 0; count < SLICE_TOPICS && topics.hasNext(); count++) {
+            step.accept(topics.next());
+        }
+    }
+
+    /** Whether so many more channels fit, whatever their names. */
+    public boolean hasRoomFor(int channels) {
+        return memoryBytes + (long) channels * (Topic.OVERHEAD_BYTES + MAX_NAME_BYTES) <= counts.maxBytes();
     }
 
     private Optional<String> exceededLimit(Subscriber subscriber, List<Topic> topics) {
-        if (topics.size() > MAX_PER_CONNECTION) {
-            return Optional.of("a connection can have at most " + MAX_PER_CONNECTION + " subscriptions");
+        Set<Topic> patterns = new HashSet<>();
+        long bytes = 0;
+        long ownCost = subscriber.patternCost;
+        long workerCost = patternCost;
+        for (Topic topic : topics) {
+            if (topic.name().length() > MAX_NAME_BYTES) {
+                return Optional.of("the channel name or pattern is longer than " + MAX_NAME_BYTES + " bytes");
+            }
+            bytes += topic.memoryBytes();
+            if (topic.kind() == Topic.Kind.PATTERN && !subscriber.topics.contains(topic) && patterns.add(topic)) {
+                ownCost += topic.cost();
+                workerCost += byTopic.containsKey(topic) ? 0 : topic.cost();
+            }
+            if (ownCost > MAX_COST_PER_CONNECTION) {
+                return Optional.of("the patterns of a connection can have at most " + MAX_COST_PER_CONNECTION
+                        + " bytes, counted from the first '*' of each");
+            }
         }
-        List<Topic> added = topics.stream()
-                .distinct()
-                .filter(topic -> !subscriber.topics.contains(topic))
-                .toList();
-        List<Topic> unseen =
-                added.stream().filter(topic -> !byTopic.containsKey(topic)).toList();
-        if (added.stream().anyMatch(topic -> topic.name().length() > MAX_NAME_BYTES)) {
-            return Optional.of("the channel name or pattern is longer than " + MAX_NAME_BYTES + " bytes");
-        } else if (subscriber.topics.size() + added.size() > MAX_PER_CONNECTION) {
-            return Optional.of("a connection can have at most " + MAX_PER_CONNECTION + " subscriptions");
-        } else if (subscriber.patternCost
-                        + added.stream().mapToLong(Topic::cost).sum()
-                > MAX_COST_PER_CONNECTION) {
-            return Optional.of("the patterns of a connection can have at most " + MAX_COST_PER_CONNECTION
-                    + " bytes, counted from the first '*' of each");
+        if (workerCost > MAX_COST_PER_WORKER) {
+            return Optional.of("this worker has reached its limit of patterns; connect to another worker");
         }
-        boolean isFull = metrics.subscriptions() + added.size() > MAX_PER_WORKER
-                || patternCost + unseen.stream().mapToLong(Topic::cost).sum() > MAX_COST_PER_WORKER
-                || nameBytes
-                                + unseen.stream()
-                                        .mapToLong(topic -> topic.name().length())
-                                        .sum()
-                        > MAX_TOTAL_NAME_BYTES;
-        return isFull
-                ? Optional.of("this worker has reached its limit of subscriptions; connect to another worker")
+        return memoryBytes + bytes > counts.maxBytes()
+                ? Optional.of(
+                        "this worker has reached its limit of subscriptions; connect to another worker, or raise CLIENT_MEMORY")
                 : Optional.empty();
     }
 
@@ -155,20 +173,28 @@ public final class Subscriptions {
                         .filter(topic -> topic.kind() == kind)
                         .toList()
                 : topics;
-        subscriber.output.hold(true);
-        for (Topic topic : ended) {
-            change(subscriber, topic, false);
-            subscriber.confirm(kind, "unsubscribe", new Reply.Bulk(topic.name()));
-        }
         if (ended.isEmpty()) {
             subscriber.confirm(kind, "unsubscribe", Reply.NULL);
         }
-        releaseWhenCounted(subscriber, callback);
+        Consumer<Topic> step = topic -> {
+            change(subscriber, topic, false);
+            subscriber.confirm(kind, "unsubscribe", new Reply.Bulk(topic.name()));
+        };
+        inSlices(subscriber, ended.iterator(), step, callback);
     }
 
     /** Ends all subscriptions without confirming that. */
     public void clear(Subscriber subscriber) {
-        List.copyOf(subscriber.topics).forEach(topic -> change(subscriber, topic, false));
+        subscribers.remove(subscriber);
+        release(subscriber, subscriber.clear().iterator());
+    }
+
+    private void release(Subscriber subscriber, Iterator<Topic> ended) {
+        // After RESET, the client may have subscribed again.
+        slice(ended, topic -> index(subscriber, topic, subscriber.topics.contains(topic)));
+        if (ended.hasNext()) {
+            counts.whenShared(() -> scheduler.after(1, () -> release(subscriber, ended)));
+        }
     }
 
     public void closed(Subscriber subscriber) {
@@ -180,26 +206,38 @@ public final class Subscriptions {
         if (!subscriber.change(topic, isAdded)) {
             return;
         }
-        Set<Subscriber> ofTopic = byTopic.computeIfAbsent(topic, _ -> new LinkedHashSet<>(2));
-        int before = ofTopic.size();
-        if (isAdded) {
-            ofTopic.add(subscriber);
+        if (subscriber.isSubscribed()) {
             subscribers.add(subscriber);
+        } else {
+            subscribers.remove(subscriber);
+        }
+        index(subscriber, topic, isAdded);
+    }
+
+    /** Most topics have one subscriber, for which an immutable set is much smaller. */
+    private void index(Subscriber subscriber, Topic topic, boolean isAdded) {
+        Set<Subscriber> ofTopic = byTopic.getOrDefault(topic, Set.of());
+        if (ofTopic.contains(subscriber) == isAdded) {
+            return;
+        }
+        int delta = isAdded ? 1 : -1;
+        int count = ofTopic.size() + delta;
+        if (count == 0) {
+            byTopic.remove(topic);
+            patternCost -= topic.cost();
+        } else if (ofTopic.isEmpty()) {
+            byTopic.put(topic, Set.of(subscriber));
+            patternCost += topic.cost();
+        } else if (isAdded) {
+            Set<Subscriber> more = ofTopic.size() == 1 ? new LinkedHashSet<>(ofTopic) : ofTopic;
+            more.add(subscriber);
+            byTopic.put(topic, more);
         } else {
             ofTopic.remove(subscriber);
         }
-        if (ofTopic.isEmpty()) {
-            byTopic.remove(topic);
-            interned.remove(topic);
-        }
-        if (!subscriber.isSubscribed()) {
-            subscribers.remove(subscriber);
-        }
-        long distinct = (long) Integer.signum(ofTopic.size()) - Integer.signum(before);
-        nameBytes += distinct * topic.name().length();
-        patternCost += distinct * topic.cost();
-        metrics.subscriptions.add(isAdded ? 1 : -1);
-        counts.changed(topic, ofTopic.size());
+        memoryBytes += delta * topic.memoryBytes();
+        metrics.subscriptions.add(delta);
+        counts.changed(topic, count);
     }
 
     /** Disconnects the subscribers whose roles no longer allow all their topics, as Redis does. */
@@ -211,7 +249,8 @@ public final class Subscriptions {
         Permissions permissions = subscriber.permissions.get();
         if (permissions != subscriber.checked || permissions == Permissions.NONE) {
             subscriber.checked = permissions;
-            if (!subscriber.topics.stream().allMatch(topic -> permissions.canRead(topic.prefix()))) {
+            if (!permissions.canRead(Bytes.EMPTY)
+                    && !subscriber.topics.stream().allMatch(topic -> permissions.canRead(topic.prefix()))) {
                 disconnect(subscriber, Reason.DENIED);
             }
         }
@@ -238,14 +277,18 @@ public final class Subscriptions {
         long bytes = Reply.size(message);
         for (Subscriber subscriber : List.copyOf(ofTopic)) {
             checkPermissions(subscriber);
-            if (!subscriber.isClosed && subscriber.output.unsentBytes() + bytes > MAX_UNSENT_BYTES) {
-                disconnect(subscriber, Reason.SLOW);
-            } else if (!subscriber.isClosed) {
-                subscriber.output.push(message);
-                metrics.messages.increment();
-                unsentBytes += bytes;
-                limitUnsent();
+            if (!subscriber.topics.contains(topic)) {
+                continue;
             }
+            subscriber.output.push(message, ofTopic.size());
+            metrics.messages.increment();
+            unsentBytes += bytes;
+            // The confirmations of its subscriptions may be unsent too.
+            if (subscriber.output.unsentBytes()
+                    > MAX_UNSENT_BYTES + (long) subscriber.topics.size() * Topic.OVERHEAD_BYTES) {
+                disconnect(subscriber, Reason.SLOW);
+            }
+            limitUnsent();
         }
     }
 

@@ -22,6 +22,14 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
         }
     }
 
+    /** The entries of one subscription in a worker's tables. */
+    static final int OVERHEAD_BYTES = 192;
+
+    /** Estimates the memory of one subscription. */
+    long memoryBytes() {
+        return (long) OVERHEAD_BYTES + name.length();
+    }
+
     static Topic channel(Bytes name, boolean isShard) {
         return new Topic(isShard ? Kind.SHARD_CHANNEL : Kind.CHANNEL, name);
     }

@@ -3,6 +3,7 @@ package io.quorate.server.wiring.worker;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
@@ -21,6 +22,8 @@ import java.util.Optional;
 
 /** A worker's HTTP server and its optional Redis server. */
 final class ClientServers {
+    private static final int HEAP_DIVISOR = 10;
+
     private final WorkerHttp http;
     private final Optional<WorkerRedis> redis;
     private final ScanPositionClient positions;
@@ -62,11 +65,18 @@ final class ClientServers {
                 cursor -> redis.flatMap(server -> server.position(cursor)));
     }
 
-    /** By default, half of the memory for requests in flight. */
+    /**
+     * By default, half of the memory for requests in flight, or a tenth of a large heap. The latter shrinks with the former
+     * if many workers share the heap.
+     */
     static long clientMemoryBytes(WorkerOptions options) {
-        return options.settings().isGiven(Setting.CLIENT_MEMORY)
-                ? options.settings().bytes(Setting.CLIENT_MEMORY)
-                : Math.max(ClientMemory.MIN_LIMIT_BYTES, options.memory().workBytes() / 2);
+        if (options.settings().isGiven(Setting.CLIENT_MEMORY)) {
+            return options.settings().bytes(Setting.CLIENT_MEMORY);
+        }
+        long workBytes = options.memory().workBytes();
+        double share = (double) workBytes / WorkerSettings.STANDARD_WORK_BYTES / HEAP_DIVISOR;
+        long ofHeap = (long) (share * Runtime.getRuntime().maxMemory());
+        return Math.max(ClientMemory.MIN_LIMIT_BYTES, Math.max(workBytes / 2, ofHeap));
     }
 
     private Optional<WorkerRedis> redis(

@@ -2,28 +2,34 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
+import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.MessageCodecV1;
+import io.quorate.core.wire.TransferPacketV1;
 import io.quorate.server.peer.LinkState;
 import io.quorate.server.peer.PeerEvents;
 import io.quorate.server.peer.PeerIdentity;
+import io.quorate.server.peer.PeerLinks;
 import io.quorate.server.peer.PeerRole;
 import io.quorate.server.redis.peers.PeerQueries;
+import io.quorate.server.wiring.LargeMessages;
+import io.vertx.core.Context;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Dispatches peer messages and link events to the heartbeat sender, the backup tasks, the Redis server or the core. */
-final class LinkEvents implements PeerEvents {
+final class LinkEvents implements PeerEvents, LargeMessages.Host {
     private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
 
     private final WorkerLoop loop;
     private final AccessService access;
     private @Nullable HeartbeatSender heartbeats;
     private @Nullable PeerQueries queries;
+    private @Nullable LargeMessages large;
 
     LinkEvents(WorkerLoop loop, AccessService access) {
         this.loop = loop;
@@ -34,6 +40,13 @@ final class LinkEvents implements PeerEvents {
         queries = peers;
     }
 
+    /** Starts to accept large messages, and returns the means to send them. */
+    LargeMessages startTransfers(Context context, PeerLinks links) {
+        large = new LargeMessages(
+                links, step -> context.runOnContext(_ -> step.run()), LargeMessages.Memory.OF_PROCESS, this);
+        return large;
+    }
+
     void start(HeartbeatSender sender) {
         heartbeats = sender;
     }
@@ -42,11 +55,30 @@ final class LinkEvents implements PeerEvents {
     public void received(PeerIdentity from, boolean isReply, Bytes payload) {
         Message message;
         try {
+            if (TransferPacketV1.isPacket(payload) && large != null) {
+                large.received(from, isReply, TransferPacketV1.decode(payload));
+                return;
+            }
             message = MessageCodecV1.decode(payload);
         } catch (MalformedException e) {
             LOG.warn("Ignoring a malformed message from {}: {}", from.id(), e.getMessage());
             return;
         }
+        deliver(from, message);
+    }
+
+    @Override
+    public int level() {
+        return loop.core().level();
+    }
+
+    @Override
+    public void report(String leader, ForwardedReply reply) {
+        toCore(leader, new Message.ForwardReply(reply));
+    }
+
+    @Override
+    public void deliver(PeerIdentity from, Message message) {
         if (!maySend(from.role(), message)) {
             LOG.warn("Ignoring a message from worker {} that only controllers may send.", from.id());
             return;
@@ -61,7 +93,7 @@ final class LinkEvents implements PeerEvents {
             case Message.Forward forward -> forwarded(from, Caller.anonymous(from.id()), forward.request(), message);
             case Message.ForwardAsUser forward ->
                 forwarded(from, Caller.delegated(forward.user(), from.id()), forward.request(), message);
-            default -> deliver(from, message);
+            default -> toCore(from.id(), message);
         }
     }
 
@@ -78,14 +110,14 @@ final class LinkEvents implements PeerEvents {
         };
     }
 
-    private void deliver(PeerIdentity from, Message message) {
-        loop.input(core -> core.received(from.id(), message, loop.now()));
+    private void toCore(String from, Message message) {
+        loop.input(core -> core.received(from, message, loop.now()));
     }
 
     /** Authorizes a forwarded request again, because the sender's access rules may be stale. */
     private void forwarded(PeerIdentity from, Caller caller, ForwardedRequest request, Message message) {
         if (request.request().isAllowedBy(access.of(caller))) {
-            deliver(from, message);
+            toCore(from.id(), message);
         } else {
             loop.reject(
                     from.id(), request, access.deny(caller, request.request().describe()));

@@ -25,6 +25,7 @@ import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
+import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
 import java.util.LinkedHashMap;
@@ -75,7 +76,11 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
         if (request.isAllowedBy(access.of(caller))) {
-            activity.count(request);
+            // A sample copies all keys of its command.
+            if (!(request instanceof ClientRequest.Redis(RedisBatch batch))
+                    || batch.atomicCommands().getFirst().argumentCount() <= RedisLimits.SMALL_ARGUMENTS) {
+                activity.count(request);
+            }
             loop.request(
                     caller.user(),
                     request,
@@ -189,6 +194,11 @@ final class LocalWorkerService implements WorkerService {
     /** Thread-safe. */
     StoreStats storeStats() {
         return store.stats();
+    }
+
+    @Override
+    public int level() {
+        return loop.core().level();
     }
 
     @Override

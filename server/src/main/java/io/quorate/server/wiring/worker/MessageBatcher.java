@@ -16,11 +16,13 @@ import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.peer.PeerLimits;
 import io.quorate.server.peer.PeerLinks;
+import io.quorate.server.wiring.LargeMessages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Batches the outgoing messages of one event loop iteration into few frames for each peer, preserving their order. */
 final class MessageBatcher {
@@ -47,10 +49,16 @@ final class MessageBatcher {
     private final Map<String, Batch<DirectiveReply>> directiveReplies = new LinkedHashMap<>();
     private final Map<String, List<Watched>> watched = new LinkedHashMap<>();
 
+    private @Nullable LargeMessages large;
+
     /** @param forwardDropped receives the ID of a forwarded request that could not be sent */
     MessageBatcher(PeerLinks links, LongConsumer forwardDropped) {
         this.links = links;
         this.forwardDropped = forwardDropped;
+    }
+
+    void attach(LargeMessages transfers) {
+        large = transfers;
     }
 
     void request(String worker, Replication.Request request) {
@@ -98,6 +106,9 @@ final class MessageBatcher {
     /** @param user the authenticated user, or empty if anonymous */
     void forward(String worker, String user, ForwardedRequest request) {
         Message message = user.isEmpty() ? new Message.Forward(request) : new Message.ForwardAsUser(user, request);
+        if (large != null && large.forward(worker, request, message)) {
+            return;
+        }
         if (!links.request(worker, encode(message))) {
             forwardDropped.accept(request.requestId());
         }
@@ -114,7 +125,7 @@ final class MessageBatcher {
                 && !links.replyWritable(worker)) {
             FeedOutcome congested = new FeedOutcome.NotServed(Problem.OVERLOADED, CONGESTED);
             links.reply(worker, encoded(new ForwardedReply.Replied(requestId, new ClientReply.Polled(congested))));
-        } else {
+        } else if (large == null || !large.reply(worker, reply)) {
             links.reply(worker, encoded(reply));
         }
     }

@@ -103,6 +103,21 @@ class CommandDecoderTest {
         assertThat(decoder.bufferedBytes()).isEqualTo(6 + CommandDecoder.ARGUMENT_BYTES);
     }
 
+    @Test
+    void repeatedCommandsAreJoinedUpToOneThatDiffersOrIsLong() {
+        String longName = "x".repeat(1_000);
+        CommandDecoder decoder =
+                whole(("*2|$1|S|$1|a|*2|$1|S|$1|b|*2|$1|U|$1|c|*2|$1|U|$1000|" + longName + "|*2|$1|U|$1|d|")
+                        .replace("|", "\r\n"));
+        List<Decoded> found = new ArrayList<>();
+        while (decoder.next() instanceof Decoded.Complete first) {
+            found.add(decoder.joinRepeated(first, 10));
+        }
+
+        assertThat(words(found))
+                .containsExactly(List.of("S", "a", "b"), List.of("U", "c"), List.of("U", longName), List.of("U", "d"));
+    }
+
     private static CommandDecoder whole(String text) {
         CommandDecoder decoder = new CommandDecoder(FRAME_BYTES);
         decoder.add(bytes(text));
