@@ -1,5 +1,7 @@
 package io.quorate.core.worker;
 
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Budget;
 import java.util.Optional;
 
 /** Limits the number and size of a gateway's in-flight requests. */
@@ -25,7 +27,7 @@ final class InFlightLimiter {
         if (count >= limit) {
             return Optional.of("this worker has " + limit + " requests in flight");
         }
-        if (request.isWrite() && bytes > 0 && bytes + request.bytes > maxBytes) {
+        if (request.isWrite() && bytes > 0 && bytes + countedBytes(request) > maxBytes) {
             return Optional.of("this worker has " + bytes + " bytes of writes in flight");
         }
         change(request, 1);
@@ -39,6 +41,13 @@ final class InFlightLimiter {
     private void change(GatewayRequest request, int delta) {
         watches += request.isLightweight() ? delta : 0;
         requests += request.isLightweight() ? 0 : delta;
-        bytes += delta * request.bytes;
+        bytes += delta * countedBytes(request);
+    }
+
+    /** CLIENT_MEMORY limits a large Redis request, which must not keep out the writes to other partitions. */
+    private static long countedBytes(GatewayRequest request) {
+        return request.request instanceof ClientRequest.Redis
+                ? Math.min(request.bytes, Budget.MAX_CHANGED_BYTES)
+                : request.bytes;
     }
 }

@@ -72,6 +72,11 @@ record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int oldes
     }
 
     @Override
+    public int initialLevel() {
+        return oldestPeerLevel;
+    }
+
+    @Override
     public int level(Collection<Software> processes) {
         return STANDARD.level(processes.stream()
                 .filter(software -> !is(InjectedBug.LEVEL_IGNORES_THE_SILENT) || !software.equals(Software.UNKNOWN))

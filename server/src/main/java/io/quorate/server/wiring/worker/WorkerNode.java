@@ -251,6 +251,7 @@ public final class WorkerNode {
         });
         MessageBatcher batcher =
                 new MessageBatcher(opened, requestId -> loop.post(core -> core.forwardDropped(requestId, loop.now())));
+        batcher.attach(events.startTransfers(context, opened));
         backups = new WorkerBackups(loop, disk, store, options, opened);
         loop.start(batcher, store, backups, sender::sendNow);
         monitor.start(this::mapChanged, activity::tick);
