@@ -1,5 +1,6 @@
 package io.quorate.core.activity;
 
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
@@ -46,7 +47,7 @@ final class RequestCommands {
         if (request instanceof ClientRequest.Redis(RedisBatch batch)) {
             return batch.atomicCommands().getFirst().isTransaction()
                     ? "EXEC"
-                    : batch.command().keyword(0);
+                    : DeliveryCommands.unwrap(batch.command()).keyword(0);
         }
         return request instanceof ClientRequest.Read ? "read" : "write";
     }

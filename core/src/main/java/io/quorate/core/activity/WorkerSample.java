@@ -28,7 +28,7 @@ public record WorkerSample(
      * The statistics of the worker's Redis server.
      *
      * @param port 0 if the worker does not listen for Redis clients
-     * @param clientBytes the memory that Redis and HTTP clients use; releases before 0.4.0 omit it
+     * @param clientBytes the memory that Redis and HTTP clients use; releases before 0.4.0 omit it, and the counts after it
      */
     public record Redis(
             int port,
@@ -36,5 +36,5 @@ public record WorkerSample(
             int blockedClients,
             long subscriptions,
             int cachedScripts,
-            Optional<Long> clientBytes) {}
+            Optional<Long> clientBytes, Optional<Long> longRequests, Optional<Long> redelivered) {}
 }

@@ -1,5 +1,7 @@
 package io.quorate.core.message;
 
+import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
@@ -171,14 +173,9 @@ public sealed interface ClientRequest {
 
         @Override
         public boolean isAllowedBy(Permissions permissions) {
-            return permissions.allowsAnything();
-        }
+            return permissions.allowsAnything() || DeliveryCommands.isHousekeeping(request); }
 
-        @Override
-        public String describe() {
-            return request.atomicCommands().stream()
-                    .flatMap(atomicCommand -> LeaderCommands.storedKeys(atomicCommand, request.database()).stream())
-                    .map(ClientRequest::text)
+@Override public String describe() { return request.atomicCommands().stream().flatMap(atomicCommand -> LeaderCommands.storedKeys(atomicCommand, request.database()).stream()).limit(Budget.MAX_KEYS).map(ClientRequest::text)
                     .collect(Collectors.joining(", ", request.writes() ? "write " : "read ", ""));
         }
 

@@ -1,5 +1,7 @@
 package io.quorate.server.redis;
 
+import java.util.function.UnaryOperator;
+import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
 import io.quorate.core.redis.Arguments;
@@ -57,12 +59,14 @@ final class CommandDispatcher {
     private final Cluster cluster;
     private final ClientState client;
     private final Pipeline pipeline;
-    private final CommandMeter meter;
+    private final Deliveries deliveries;
+private final CommandMeter meter;
     private final KeyCalls calls;
     private final Transactions transactions;
     private boolean ended;
 
-    CommandDispatcher(ClientState client, Pipeline pipeline, CommandMeter meter) {
+    CommandDispatcher(ClientState client, Pipeline pipeline, Deliveries deliveries, CommandMeter meter) {
+this.deliveries = deliveries;
         this.cluster = client.cluster();
         this.client = client;
         this.pipeline = pipeline;
@@ -181,13 +185,7 @@ final class CommandDispatcher {
         switch (prepared) {
             case Prepared.Immediate immediate ->
                 reply(family, startNanos, immediate.reply().get());
-            case Prepared.Keyed keyed
-            when spec.flags().contains(CommandSpec.BLOCKING)
-                    && BlockingCommand.of(arguments).isPresent() -> block(calls.call(keyed), family, startNanos, bytes);
-            case Prepared.Keyed keyed -> {
-                Pipeline.Work work = spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed);
-                send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), family, startNanos, bytes);
-            }
+            case Prepared.Keyed keyed -> send(keyed, startNanos, bytes);
             case Prepared.Exclusive(Prepared.Task task) -> {
                 cluster.requirePartitioning();
                 pipeline.addExclusive(
@@ -214,16 +212,37 @@ final class CommandDispatcher {
         }
     }
 
-    /** Adds a command that may wait. The metrics leave out the time for which it does. */
-    private void block(Call call, CommandFamily family, long startNanos, int bytes) {
+    private void send(Prepared.Keyed keyed, long startNanos, int bytes) throws CommandException {
+CommandSpec<?> spec = keyed.spec();
+Arguments arguments = keyed.arguments();
+boolean blocks = spec.flags().contains(CommandSpec.BLOCKING) && BlockingCommand.of(arguments).isPresent();
+if (deliveries.covers(client.database(), spec.name())) {
+Call pop = calls.call(keyed);
+Deliveries.Delivery delivery = deliveries.begin(client.database());
+UnaryOperator<Reply> track = reply -> delivery.replied(pipeline.limited(reply));
+if (blocks) {
+block(delivery.wrap(pop), track, spec.family(), startNanos, bytes);
+} else {
+Pipeline.Work work = callback -> pipeline.queues().add(delivery.wrap(pop), reply -> callback.accept(track.apply(reply)));
+send(timed(spec, arguments, work), false, spec.family(), startNanos, bytes);
+}
+} else if (blocks) {
+block(calls.call(keyed), UnaryOperator.identity(), spec.family(), startNanos, bytes);
+} else {
+Pipeline.Work work = spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed);
+send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), spec.family(), startNanos, bytes);
+}
+}
+
+/** Adds a command that may wait. The metrics leave out the time for which it does. */
+    private void block(Call call, UnaryOperator<Reply> track, CommandFamily family, long startNanos, int bytes) {
         pipeline.addExclusive(
                 client.protocol(),
                 bytes,
                 callback -> client.blocking()
                         .start(
                                 done -> pipeline.queues().block(call, done),
-                                (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback)
-                                        .accept(reply)));
+                                (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback).accept(track.apply(reply))));
     }
 
     /** Continues a deferred command, which is still the only one that runs. */

@@ -1,5 +1,7 @@
 package io.quorate.server.redis;
 
+import io.quorate.server.redis.execution.Redelivery;
+import io.quorate.server.redis.execution.Deliveries;
 import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.ClientMemory;
@@ -56,7 +58,7 @@ final class RedisConnection implements ClientMemory.Holder {
             ScanPositions positions,
 
             CommandPermits permits,
-            CommandMeter meter) {}
+            CommandMeter meter, Redelivery redelivery) {}
 
     private final Shared shared;
     private final NetSocketInternal socket;
@@ -65,7 +67,8 @@ final class RedisConnection implements ClientMemory.Holder {
     private final ClientState client;
     private final Pipeline pipeline;
     private final CommandDispatcher dispatcher;
-    private final ReplyBuffer out;
+    private final Deliveries deliveries;
+private final ReplyBuffer out;
     private boolean flushScheduled;
     private boolean isHeld;
     private boolean writing;
@@ -106,10 +109,11 @@ final class RedisConnection implements ClientMemory.Holder {
                 memory,
                 this::canStart,
                 completed -> writeReply(completed, 1));
-        this.dispatcher = new CommandDispatcher(client, pipeline, shared.meter());
+        this.deliveries = new Deliveries(shared.redelivery());
+this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, shared.meter());
         shared.clients().add(client);
         socket.handler(this::read);
-        socket.exceptionHandler(failure -> LOG.debug("A Redis connection failed", failure));
+        socket.exceptionHandler(failure -> { LOG.debug("A Redis connection failed", failure); deliveries.abandon(); });
         socket.closeHandler(_ -> {
             closed();
             whenClosed.run();
@@ -125,7 +129,8 @@ final class RedisConnection implements ClientMemory.Holder {
         if (!open || closesWhenWritten) {
             return;
         }
-        decoder.add(chunk.getBytes());
+        deliveries.confirm();
+decoder.add(chunk.getBytes());
         needsMemory = true;
         progressed();
         processInput();
@@ -297,6 +302,7 @@ final class RedisConnection implements ClientMemory.Holder {
         }
         updatePermits();
         out.add(completed.reply(), completed.version(), completed.memoryBytes(), receivers);
+deliveries.buffered(completed.reply());
         scheduleFlush();
         memory.update();
     }
@@ -354,7 +360,9 @@ final class RedisConnection implements ClientMemory.Holder {
         writing = true;
         writingBytes = chunk.readableBytes();
         progressed();
-        socket.writeMessage(chunk).onComplete(_ -> {
+        if (out.isEmpty()) { deliveries.writing(); }
+socket.writeMessage(chunk).onComplete(result -> {
+if (result.succeeded()) { deliveries.written(); }
             writing = false;
             writingBytes = 0;
             if (out.firstLargeBytes() > 0) {
@@ -402,7 +410,8 @@ final class RedisConnection implements ClientMemory.Holder {
     /** Closes immediately, discarding unsent replies. */
     @Override
     public void abort() {
-        var _ = socket.channelHandlerContext().close();
+        deliveries.abandon();
+var _ = socket.channelHandlerContext().close();
     }
 
     /** Closes after the pending replies have been sent. */
@@ -414,7 +423,8 @@ final class RedisConnection implements ClientMemory.Holder {
     private void closed() {
         if (open) {
             open = false;
-            memory.close();
+            deliveries.confirm(); deliveries.abandon();
+memory.close();
             updatePermits();
             shared.clients().remove(client);
             client.blocking().disconnected();

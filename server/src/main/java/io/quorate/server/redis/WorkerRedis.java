@@ -1,5 +1,7 @@
 package io.quorate.server.redis;
 
+import io.quorate.core.redis.delivery.DeliveryTracker;
+import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.ClientMemory;
@@ -82,8 +84,7 @@ public final class WorkerRedis {
                 delays,
                 new ClientRegistry(),
                 new ScanPositions(System::nanoTime, positions),
-                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
-                meter);
+                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays), meter, new Redelivery(service, settings));
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 
@@ -93,6 +94,7 @@ public final class WorkerRedis {
         context.runOnContext(_ -> {
             NetServer started = vertx.createNetServer(options()).connectHandler(this::connected);
             server = started;
+sweep();
             started.listen()
                     .onSuccess(_ -> timer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TICK_MILLIS), TICK_MILLIS, _ -> tick()))
@@ -145,7 +147,17 @@ public final class WorkerRedis {
         open = connections.size();
     }
 
-    private void tick() {
+    private void sweep() {
+if (!closing && !settings.redeliver().isEmpty()) {
+shared.redelivery().poll();
+vertx.setTimer(DeliveryTracker.SWEEP_MILLIS / 4, _ -> sweep());
+}
+}
+
+/** The number of pops that this worker has undone. Thread-safe. */
+public long redelivered() { return shared.redelivery().redelivered(); }
+
+private void tick() {
         long now = System.nanoTime();
         List.copyOf(connections).forEach(each -> each.tick(now));
         settings.shared().subscriptions().checkPermissions();
@@ -173,7 +185,7 @@ public final class WorkerRedis {
             closing = true;
             vertx.cancelTimer(timer);
             List.copyOf(connections).forEach(RedisConnection::finish);
-            if (connections.isEmpty() || grace.isZero()) {
+            if ((connections.isEmpty() && !shared.redelivery().isConfirming()) || grace.isZero()) {
                 closeServer(closed);
             } else {
                 vertx.setTimer(Math.max(1, grace.toMillis()), _ -> closeServer(closed));

@@ -1,5 +1,7 @@
 package io.quorate.server.redis;
 
+import io.quorate.server.redis.execution.Redelivery;
+import io.quorate.server.redis.execution.Deliveries;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
@@ -72,8 +74,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 1 << 20,
                 strictMultikey,
                 allowFlush,
-                60,
-                memory,
+                60, List.of(), memory,
                 _ -> {},
                 access,
                 _ -> Optional.empty(),
@@ -109,7 +110,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 memory,
                 () -> true,
                 answered -> ReplyWriter.write(answered.reply(), answered.version(), out));
-        dispatcher = new CommandDispatcher(client, pipeline, (family, outcome, nanos) -> {
+        dispatcher = new CommandDispatcher(client, pipeline, new Deliveries(new Redelivery(cluster, settings)), (family, outcome, nanos) -> {
             metered.add(family + " " + outcome);
             lastMeteredNanos = nanos;
         });

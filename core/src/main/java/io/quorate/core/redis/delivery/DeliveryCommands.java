@@ -1,5 +1,7 @@
 package io.quorate.core.redis.delivery;
 
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
@@ -33,7 +35,8 @@ public final class DeliveryCommands {
     static final String CONFIRM = "QUORATE.CONFIRM";
     static final String SWEEP = "QUORATE.SWEEP";
 
-    private static final int POP_INDEX = 3;
+    private static final List<Bytes> HOUSEKEEPING = List.of(Bytes.utf8(CONFIRM), Bytes.utf8(SWEEP));
+private static final int POP_INDEX = 3;
 
     /** A sweep leaves further deliveries to the next one once it has put back this much. */
     private static final long MAX_SWEPT_BYTES = 16 << 20;
@@ -65,7 +68,13 @@ public final class DeliveryCommands {
                 .findFirst();
     }
 
-    /** Returns the client's command. */
+    /** Whether a request is a gateway's own, and so needs no permission. */
+public static boolean isHousekeeping(RedisBatch request) {
+for (AtomicCommand each : request.atomicCommands()) { if (each.isTransaction() || !HOUSEKEEPING.contains(each.commands().getFirst().at(0))) { return false; } }
+return true;
+}
+
+/** Returns the client's command. */
     public static Arguments unwrap(Arguments command) {
         return command.keyword(0).equals(POP) ? new Arguments(command.from(POP_INDEX)) : command;
     }

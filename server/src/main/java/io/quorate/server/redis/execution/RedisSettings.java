@@ -1,5 +1,6 @@
 package io.quorate.server.redis.execution;
 
+import java.util.List;
 import io.netty.channel.ChannelPipeline;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * @param strictMultikey whether commands that span partitions are rejected
  * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
  * @param keepAliveSeconds the idle time after which a connection is probed
+ * @param redeliver the databases whose pops stay pending until their delivery is evident
  * @param connectionHook called for each new connection before anything is read from it
  * @param user returns the user in a connection's client certificate
  * @param shared the scripts and subscriptions
@@ -30,7 +32,7 @@ public record RedisSettings(
         int maxValueBytes,
         boolean strictMultikey,
         boolean allowFlush,
-        int keepAliveSeconds,
+        int keepAliveSeconds, List<Integer> redeliver,
         ClientMemory memory,
         Consumer<ChannelPipeline> connectionHook,
         AccessService access,

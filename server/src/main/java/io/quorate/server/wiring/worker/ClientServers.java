@@ -100,7 +100,7 @@ final class ClientServers {
                 options.settings().number(Setting.MAX_VALUE_BYTES),
                 options.settings().isTrue(Setting.STRICT_MULTIKEY),
                 options.settings().isTrue(Setting.ALLOW_FLUSH),
-                options.settings().number(Setting.REDIS_KEEPALIVE),
+                options.settings().number(Setting.REDIS_KEEPALIVE), options.settings().list(Setting.REDELIVER).stream().map(Integer::valueOf).toList(),
                 memory,
                 secure::enableRedisTls,
                 access,
@@ -138,13 +138,12 @@ final class ClientServers {
     }
 
     /** Adds the statistics of the servers and the store. Thread-safe. */
-    WorkerStats with(WorkerStats stats, int cachedScripts, long budgetsExceeded) {
+    WorkerStats with(WorkerStats stats, int cachedScripts, long budgetsExceeded, long longRequests) {
         var ofRedis = new WorkerStats.Redis(
                 redisPort,
                 redis.map(WorkerRedis::connections).orElse(0),
                 redis.map(WorkerRedis::blockedClients).orElse(0),
-                cachedScripts,
-                budgetsExceeded);
+                cachedScripts, budgetsExceeded, longRequests, redis.map(WorkerRedis::redelivered).orElse(0L));
         return stats.with(memory.usage(), http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.server.wiring.StoreStats;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SteadyClock;

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.server.wiring.StoreStats;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;

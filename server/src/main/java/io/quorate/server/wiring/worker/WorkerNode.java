@@ -320,7 +320,7 @@ public final class WorkerNode {
         ClientServers current = servers;
         return current == null
                 ? monitor.stats()
-                : current.with(monitor.stats(), scripts.cachedScripts(), budgetsExceeded.sum());
+                : current.with(monitor.stats(), scripts.cachedScripts(), budgetsExceeded.sum(), store.tasks.started());
     }
 
     /** Whether other machines have full, unauthenticated access. Call on the event loop. */

@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.server.wiring.StoreStats;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.server.http.watch.WatchMetrics;
@@ -49,7 +50,7 @@ public record WorkerStats(
      * @param port 0 if the worker does not listen for Redis clients
      * @param budgetsExceeded commands, transactions and scripts that were stopped since startup
      */
-    public record Redis(int port, int connections, int blockedClients, int cachedScripts, long budgetsExceeded) {}
+    public record Redis(int port, int connections, int blockedClients, int cachedScripts, long budgetsExceeded, long longRequests, long redelivered) {}
 
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
@@ -68,7 +69,7 @@ public record WorkerStats(
             0,
             0,
             new ClientMemory.Usage(0, 0, 0, 0, 0),
-            new Redis(0, 0, 0, 0, 0),
+            new Redis(0, 0, 0, 0, 0, 0, 0),
             new PubSubMetrics(),
             StoreStats.NONE,
             TransactionCounts.Totals.NONE);

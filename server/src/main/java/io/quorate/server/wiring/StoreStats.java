@@ -1,4 +1,4 @@
-package io.quorate.server.wiring.worker;
+package io.quorate.server.wiring;
 
 /**
  * Corruption and scrub statistics.
@@ -8,5 +8,5 @@ package io.quorate.server.wiring.worker;
  * @param scrubbedAtMillis the wall-clock time at which the last scrub completed, or 0
  */
 public record StoreStats(int corrupted, long bytesRead, long scrubbedAtMillis) {
-    static final StoreStats NONE = new StoreStats(0, 0, 0);
+    public static final StoreStats NONE = new StoreStats(0, 0, 0);
 }
