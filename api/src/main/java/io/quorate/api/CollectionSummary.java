@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  * The type and length of a Redis collection. Listings and watches return it as the value of the collection's key, for
  * example {@code {"type":"hash","length":3}}.
  *
- * @param type {@code hash}, {@code list}, {@code set}, {@code zset} or {@code stream}
- * @param length the number of elements
+ * @param type {@code hash}, {@code list}, {@code set}, {@code zset} or {@code stream}; {@code string} for a value of
+ *     more than {@link Limits#MAX_VALUE_BYTES}
+ * @param length the number of elements, or the bytes of a string
  */
 public record CollectionSummary(String type, long length) {
     /** The content type of a summary. A cluster rejects writes with this content type. */

@@ -5,8 +5,14 @@ public final class Limits {
     /** The maximum key size, in bytes. */
     public static final int MAX_KEY_BYTES = 4_096;
 
-    /** The default maximum value size (the setting MAX_VALUE_BYTES), in bytes. */
+    /** The maximum size of a value in a batch, listing or watch, in bytes. A longer one is a large string. */
     public static final int MAX_VALUE_BYTES = 1 << 20;
+
+    /** The maximum size of a value that is written as a whole, and of an element of a collection, in bytes. */
+    public static final int MAX_LARGE_VALUE_BYTES = 64 << 20;
+
+    /** The maximum size to which Redis commands such as APPEND and SETBIT extend a string, in bytes. */
+    public static final int MAX_STRING_BYTES = 512 << 20;
 
     /** The maximum size of a value's content type, in bytes. */
     public static final int MAX_CONTENT_TYPE_BYTES = 256;

@@ -22,8 +22,15 @@ public final class ElementJson {
 
     private static final String BASE64 = "Base64";
     private static final String FIELDS = "fields";
-    private static final Set<String> INTEGERS =
-            Set.of("entriesAdded", "entriesRead", "seenMillis", "activeMillis", "deliveredMillis", "deliveries");
+    private static final Set<String> INTEGERS = Set.of(
+            "entriesAdded",
+            "entriesRead",
+            "seenMillis",
+            "activeMillis",
+            "deliveredMillis",
+            "deliveries",
+            "length",
+            "offset");
     private static final String ESCAPED = "\"\\\n\r\t";
     private static final List<Kind> KINDS = List.of(Kind.values());
 

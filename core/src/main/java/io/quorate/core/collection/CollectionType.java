@@ -5,15 +5,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The types of Redis values other than strings. Their order is part of the record format. */
+/** The types of the values that are stored as trees. Their order is part of the record format. */
 public enum CollectionType {
     HASH("HSCAN"),
     LIST("LRANGE on a smaller range"),
     SET("SSCAN"),
     ZSET("ZSCAN, or ZRANGE with LIMIT"),
-    STREAM("XRANGE with COUNT");
+    STREAM("XRANGE with COUNT"),
+    /** A {@link PagedString}. */
+    STRING("GETRANGE");
 
-    public static final List<CollectionType> ALL = List.of(values());
+    /** The collections of Redis, whose content types have codes in the record format. */
+    public static final List<CollectionType> ALL = List.of(HASH, LIST, SET, ZSET, STREAM);
 
     private final String label = name().toLowerCase(Locale.ROOT);
     private final String contentType = "\0" + label;
@@ -23,11 +26,14 @@ public enum CollectionType {
         this.pagingCommand = pagingCommand;
     }
 
-    /** Returns the type of a stored value; empty for a string. */
+    /** Returns the type of a stored value; empty for a string that is one record. */
     public static Optional<CollectionType> of(Value stored) {
-        return ofContentType(stored.contentType());
+        return stored.contentType().equals(STRING.contentType)
+                ? Optional.of(STRING)
+                : ofContentType(stored.contentType());
     }
 
+    /** Returns one of {@link #ALL}. */
     public static Optional<CollectionType> ofContentType(String contentType) {
         if (!contentType.isEmpty() && contentType.charAt(0) == 0) {
             for (CollectionType type : ALL) {

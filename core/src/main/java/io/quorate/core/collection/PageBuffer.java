@@ -97,6 +97,9 @@ final class PageBuffer {
     private @Nullable Page join(long number, Overflow overflow) {
         if (evicts) {
             release(unchanged.remove(lastOverflowRead));
+        } else {
+            // Otherwise only the chunks that are in memory would count, however large the array.
+            admitCopy(overflow.bytes());
         }
         lastOverflowRead = number;
         hold(overflow.bytes());

@@ -11,7 +11,7 @@ public final class PageUnavailable extends RuntimeException {
     private final boolean isOverLimit;
 
     /** @param isOverLimit whether the command is refused, so that finding its other pages is pointless */
-    PageUnavailable(boolean isOverLimit) {
+    public PageUnavailable(boolean isOverLimit) {
         super(null, null, false, false);
         this.isOverLimit = isOverLimit;
     }

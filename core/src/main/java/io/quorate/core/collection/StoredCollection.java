@@ -120,7 +120,7 @@ public final class StoredCollection {
         return stored.withValue(new CollectionSummary(type.get().label(), lengthOf(stored.value())).toValue());
     }
 
-    /** Returns the type that a value from {@link #summarize} names; empty for any other value. */
+    /** Returns the Redis collection that a value from {@link #summarize} names; empty for any other value. */
     public static Optional<CollectionType> summarizedType(Value value) {
         return CollectionType.ALL.stream()
                 .filter(type -> value.contentType().equals(SUMMARY_TYPE)
@@ -132,9 +132,9 @@ public final class StoredCollection {
         return type;
     }
 
-    /** The number of elements. */
+    /** The number of elements, or the bytes of a string. */
     public long length() {
-        return primary.size();
+        return type == CollectionType.STRING ? new PagedString(this).length() : primary.size();
     }
 
     /** The elements of a list by position, of a sorted set by score, or of a stream by ID. */
@@ -159,6 +159,11 @@ public final class StoredCollection {
 
     public void header(Bytes newHeader) {
         header = newHeader;
+    }
+
+    /** Whether some pages are stored in chunks. */
+    public boolean hasOverflows() {
+        return pages.overflows() > 0;
     }
 
     public boolean hasPages() {

@@ -1,6 +1,7 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
@@ -55,6 +56,9 @@ public final class Errors {
     public static void checkLength(Bytes value, int maxValueBytes) throws CommandException {
         if (value.length() > maxValueBytes) {
             throw CommandException.limit("ERR the value is longer than " + maxValueBytes + " bytes (MAX_VALUE_BYTES)");
+        }
+        if (value.length() > Limits.MAX_LARGE_VALUE_BYTES) {
+            throw CommandException.limit("ERR the value is longer than " + Limits.MAX_LARGE_VALUE_BYTES + " bytes");
         }
     }
 

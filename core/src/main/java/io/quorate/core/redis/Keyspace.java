@@ -100,15 +100,20 @@ public final class Keyspace {
         return partition.randomSeed();
     }
 
-    /** Returns a string. */
+    /** Returns the stored value of a string, which is only the root of a large one; see {@link StoredString}. */
     public Optional<Value> value(Bytes key) throws CommandException {
         Optional<Value> value = stored(key);
-        if (value.isPresent() && isCollection(value.get())) {
+        if (value.isPresent() && !isString(value.get())) {
             throw Errors.wrongType();
         }
         return value;
     }
 
+    public static boolean isString(Value value) {
+        return CollectionType.ofContentType(value.contentType()).isEmpty();
+    }
+
+    /** Whether a value is a {@link StoredCollection}, as that of a large string is too. */
     public static boolean isCollection(Value value) {
         return CollectionType.of(value).isPresent();
     }
@@ -141,7 +146,16 @@ public final class Keyspace {
         return collection(key, type).orElseGet(() -> newCollection(type));
     }
 
+    /** Only a long request creates a paged string, so none exists below the feature level of long requests. */
     public StoredCollection newCollection(CollectionType type) {
+        if (type == CollectionType.STRING) {
+            String subject = "a string of more than " + Limits.MAX_VALUE_BYTES + " bytes";
+            if (!context.environment().acceptsCollections()) {
+                budget.stop("ERR " + subject + " requires STORAGE=rocksdb");
+            } else if (budget.isShort()) {
+                budget.exceed(subject + " cannot be created by a command or transaction whose keys span partitions");
+            }
+        }
         return new StoredCollection(type, collectionPages);
     }
 
@@ -165,7 +179,7 @@ public final class Keyspace {
         }
     }
 
-    private Value encode(Bytes key, StoredCollection collection) {
+    Value encode(Bytes key, StoredCollection collection) {
         return collection.save(() -> partition.newCollectionId(pagePrefix(key)), collectionPages);
     }
 

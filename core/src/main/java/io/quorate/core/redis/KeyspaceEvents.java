@@ -85,6 +85,7 @@ public record KeyspaceEvents(String flags, long version) {
             case SET -> 's';
             case ZSET -> 'z';
             case STREAM -> 't';
+            case STRING -> STRING;
         };
     }
 

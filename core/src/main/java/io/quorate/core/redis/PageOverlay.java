@@ -5,6 +5,7 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageNumbers;
 import io.quorate.core.collection.PageSink;
 import io.quorate.core.collection.PageSource;
+import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.log.PageKeys;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -139,6 +140,15 @@ public final class PageOverlay implements PageSource, PageSink {
                     + type.pagingCommand());
         }
         return !budget.isExceeded();
+    }
+
+    /** Counts bytes of a paged string that are about to be assembled. Its zeros take time too, but are in no page. */
+    void admitAssembled(long bytes) {
+        touchedBytes += bytes;
+        budget.countRead(bytes, CollectionType.STRING);
+        if (!budget.charge(0)) {
+            throw new PageUnavailable(true);
+        }
     }
 
     /** Stops a large command before it has built pages that it could not write. Later commands may free some. */

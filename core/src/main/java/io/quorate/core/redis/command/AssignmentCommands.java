@@ -14,6 +14,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.StoredString;
 import java.util.List;
 
 /** SET and the other commands that replace a value. */
@@ -77,7 +78,7 @@ final class AssignmentCommands {
     }
 
     private static void put(Keyspace keyspace, Bytes key, Value value, Lifetime lifetime) {
-        keyspace.put(key, value, lifetime);
+        StoredString.put(keyspace, key, value, lifetime);
         keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "set", key);
         if (lifetime instanceof Lifetime.For || lifetime instanceof Lifetime.Until) {
             keyspace.notifyKeyspaceEvent(KeyspaceEvents.GENERIC, "expire", key);

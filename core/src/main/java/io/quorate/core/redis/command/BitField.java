@@ -1,13 +1,15 @@
 package io.quorate.core.redis.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
-import java.nio.ByteBuffer;
+import io.quorate.core.redis.StoredString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -62,7 +64,7 @@ final class BitField {
             };
         }
 
-        long read(ByteBuffer bits) {
+        long read(StoredString bits) {
             return type.wrap(Bits.read(bits, offset, type.width()));
         }
     }
@@ -74,24 +76,24 @@ final class BitField {
         if (lastWrittenBit(operations).isPresent()) {
             throw new CommandException("ERR BITFIELD_RO only supports the GET subcommand");
         }
-        return read(operations, Values.bytes(keyspace, arguments.at(1)).asBuffer());
+        return run(operations, arguments.at(1), keyspace);
+    }
+
+    static Reply readAndWrite(Arguments arguments, Keyspace keyspace) throws CommandException {
+        return run(parse(arguments), arguments.at(1), keyspace);
     }
 
     /** As in Redis, the value grows to hold every field that is to be written, even if the write fails. */
-    static Reply readAndWrite(Arguments arguments, Keyspace keyspace) throws CommandException {
-        List<Operation> operations = parse(arguments);
-        Bytes key = arguments.at(1);
-        Bytes old = Values.bytes(keyspace, key);
+    private static Reply run(List<Operation> operations, Bytes key, Keyspace keyspace) throws CommandException {
+        StoredString bits = StoredString.open(keyspace, key);
         OptionalLong lastBit = lastWrittenBit(operations);
-        if (lastBit.isEmpty()) {
-            return read(operations, old.asBuffer());
-        }
-        byte[] bits = Bits.extended(old, lastBit.getAsLong(), keyspace);
-        boolean hasGrown = bits.length > old.length();
+        boolean hasGrown = lastBit.isPresent() && bits.extend(lastBit.getAsLong() / Byte.SIZE + 1);
+        // This finds the missing pages of all fields in one round.
+        PageUnavailable.forEach(operations, operation -> operation.read(bits));
         boolean isChanged = false;
         List<Reply> replies = new ArrayList<>(operations.size());
         for (Operation operation : operations) {
-            long before = operation.read(ByteBuffer.wrap(bits));
+            long before = operation.read(bits);
             OptionalLong after = operation.kind() == Kind.GET ? OptionalLong.of(before) : operation.apply(before);
             if (after.isPresent() && operation.kind() != Kind.GET) {
                 Bits.write(bits, operation.offset(), operation.type().width(), after.getAsLong());
@@ -103,18 +105,12 @@ final class BitField {
                             : new Reply.Int(operation.kind() == Kind.SET ? before : after.getAsLong()));
         }
         if (isChanged || hasGrown) {
-            Values.update(keyspace, key, Bytes.wrap(bits));
+            bits.save(key, new Lifetime.Keep());
         }
         if (isChanged) {
             keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "setbit", key);
         }
         return new Reply.Array(replies);
-    }
-
-    private static Reply read(List<Operation> operations, ByteBuffer bits) {
-        return new Reply.Array(operations.stream()
-                .<Reply>map(operation -> new Reply.Int(operation.read(bits)))
-                .toList());
     }
 
     private static OptionalLong lastWrittenBit(List<Operation> operations) {

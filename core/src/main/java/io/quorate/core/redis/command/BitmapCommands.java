@@ -4,6 +4,7 @@ import static io.quorate.core.redis.CommandFamily.BITMAP;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -13,6 +14,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.StoredString;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +25,32 @@ import java.util.function.LongBinaryOperator;
 final class BitmapCommands {
 
     private static final Reply NOT_FOUND = new Reply.Int(-1);
+
+    /** How much of a value a loop reads at a time. */
+    private static final int WINDOW_BYTES = Limits.MAX_VALUE_BYTES;
+
+    /** Reads the words of a range in ascending order. */
+    private static final class Words {
+        private final StoredString string;
+        private final Range range;
+        private ByteBuffer window = Bytes.EMPTY.asBuffer();
+        private long windowOffset;
+
+        Words(StoredString string, Range range) {
+            this.string = string;
+            this.range = range;
+        }
+
+        long at(long startBit) {
+            long offset = startBit / Byte.SIZE;
+            if (offset >= windowOffset + window.limit()) {
+                windowOffset = offset;
+                window = string.read(offset, Math.min(offset + WINDOW_BYTES, range.last() / Byte.SIZE + 1))
+                        .asBuffer();
+            }
+            return Bits.word(window, (int) (offset - windowOffset));
+        }
+    }
 
     /** The bits from {@code first} to {@code last}, both inclusive. */
     private record Range(long first, long last) {
@@ -54,7 +82,7 @@ final class BitmapCommands {
 
     private static Reply getBit(Arguments arguments, Keyspace keyspace) throws CommandException {
         long offset = Bits.offset(arguments.at(2), 1);
-        return new Reply.Int(Bits.read(Values.bytes(keyspace, arguments.at(1)).asBuffer(), offset, 1));
+        return new Reply.Int(Bits.read(StoredString.open(keyspace, arguments.at(1)), offset, 1));
     }
 
     private static Reply setBit(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -62,12 +90,13 @@ final class BitmapCommands {
         long bit = Arguments.number(arguments.at(3))
                 .filter(number -> number == 0 || number == 1)
                 .orElseThrow(() -> new CommandException("ERR bit is not an integer or out of range"));
-        Bytes old = Values.bytes(keyspace, arguments.at(1));
-        long before = Bits.read(old.asBuffer(), offset, 1);
-        if (before != bit || offset / Byte.SIZE >= old.length()) {
-            byte[] changed = Bits.extended(old, offset, keyspace);
-            Bits.write(changed, offset, 1, bit);
-            Values.update(keyspace, arguments.at(1), Bytes.wrap(changed), "setbit");
+        StoredString bits = StoredString.open(keyspace, arguments.at(1));
+        long before = Bits.read(bits, offset, 1);
+        if (before != bit || offset / Byte.SIZE >= bits.length()) {
+            bits.extend(offset / Byte.SIZE + 1);
+            Bits.write(bits, offset, 1, bit);
+            bits.save(arguments.at(1), new Lifetime.Keep());
+            keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "setbit", arguments.at(1));
         }
         return new Reply.Int(before);
     }
@@ -84,11 +113,12 @@ final class BitmapCommands {
         if (first < 0 && first > last) {
             return Reply.ZERO;
         }
-        ByteBuffer bits = Values.bytes(keyspace, arguments.at(1)).asBuffer();
-        Range range = range(first, last, unit(arguments, 4), bits.limit());
+        StoredString bits = StoredString.open(keyspace, arguments.at(1));
+        Range range = range(first, last, unit(arguments, 4), bits.length());
+        Words words = new Words(bits, range);
         long count = 0;
         for (long start = range.firstWord(); start <= range.last(); start += Long.SIZE) {
-            count += Long.bitCount(Bits.word(bits, (int) (start / Byte.SIZE)) & range.mask(start));
+            count += Long.bitCount(words.at(start) & range.mask(start));
         }
         return new Reply.Int(count);
     }
@@ -108,10 +138,11 @@ final class BitmapCommands {
         long first = arguments.count() > 3 ? arguments.integer(3) : 0;
         int unit = unit(arguments, 5);
         boolean hasEnd = arguments.count() > 4;
-        ByteBuffer bits = Values.bytes(keyspace, arguments.at(1)).asBuffer();
-        Range range = range(first, hasEnd ? arguments.integer(4) : -1, unit, bits.limit());
+        StoredString bits = StoredString.open(keyspace, arguments.at(1));
+        Range range = range(first, hasEnd ? arguments.integer(4) : -1, unit, bits.length());
+        Words words = new Words(bits, range);
         for (long start = range.firstWord(); start <= range.last(); start += Long.SIZE) {
-            long word = Bits.word(bits, (int) (start / Byte.SIZE));
+            long word = words.at(start);
             long matches = (bit == 1 ? word : ~word) & range.mask(start);
             if (matches != 0) {
                 return new Reply.Int(start + Long.numberOfLeadingZeros(matches));
@@ -149,28 +180,35 @@ final class BitmapCommands {
         if (name.equals("NOT") && arguments.count() != 4) {
             throw new CommandException("ERR BITOP NOT must be called with a single source key.");
         }
-        List<Bytes> sources = new ArrayList<>();
+        List<StoredString> sources = new ArrayList<>();
         for (Bytes key : arguments.from(3)) {
-            sources.add(Values.bytes(keyspace, key));
+            sources.add(StoredString.open(keyspace, key));
         }
-        int length = sources.stream().mapToInt(Bytes::length).max().orElseThrow();
+        int length = sources.stream().mapToInt(StoredString::length).max().orElseThrow();
         // The keyspace counts a key once, however often it is named.
         if (keyspace.budget().isShort()
-                && sources.stream().mapToLong(Bytes::length).sum() > Budget.MAX_READ_BYTES) {
+                && sources.stream().mapToLong(StoredString::length).sum() > Budget.MAX_READ_BYTES) {
             keyspace.budget().exceed(Budget.READS_TOO_MUCH);
         } else if (length == 0) {
             KeyCommands.delete(keyspace, arguments.at(2));
         } else {
-            long[] words = new long[Math.ceilDiv(length, Long.BYTES)];
-            if (name.equals("AND") || name.equals("NOT")) {
-                int shortest = sources.stream().mapToInt(Bytes::length).min().orElseThrow();
-                Arrays.fill(words, 0, Math.ceilDiv(shortest, Long.BYTES), -1L);
+            StoredString result = StoredString.empty(keyspace);
+            result.extend(length);
+            int shortest = sources.stream().mapToInt(StoredString::length).min().orElseThrow();
+            for (int from = 0; from < length; from += WINDOW_BYTES) {
+                int size = Math.min(WINDOW_BYTES, length - from);
+                long[] words = new long[Math.ceilDiv(size, Long.BYTES)];
+                if (name.equals("AND") || name.equals("NOT")) {
+                    Arrays.fill(words, 0, Math.ceilDiv(Math.clamp((long) shortest - from, 0, size), Long.BYTES), -1L);
+                }
+                for (StoredString source : sources) {
+                    apply(operator, words, source.read(from, (long) from + size).asBuffer());
+                }
+                ByteBuffer window = ByteBuffer.allocate(words.length * Long.BYTES);
+                window.asLongBuffer().put(words);
+                result.write(from, Bytes.copyOf(window.array(), 0, size));
             }
-            sources.forEach(source -> apply(operator, words, source.asBuffer()));
-            ByteBuffer result = ByteBuffer.allocate(words.length * Long.BYTES);
-            result.asLongBuffer().put(words);
-            keyspace.put(
-                    arguments.at(2), Values.parse(Bytes.copyOf(result.array(), 0, length), keyspace), Lifetime.FOREVER);
+            result.save(arguments.at(2), Lifetime.FOREVER);
             keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, "set", arguments.at(2));
         }
         return new Reply.Int(length);

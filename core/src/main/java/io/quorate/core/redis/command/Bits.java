@@ -3,8 +3,7 @@ package io.quorate.core.redis.command;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Errors;
-import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.StoredString;
 import java.nio.ByteBuffer;
 
 /** Reads and writes the bits of a value. Bit 0 is the most significant bit of the first byte; bits past the end are clear. */
@@ -23,16 +22,6 @@ final class Bits {
                         .orElseThrow(() -> new CommandException("ERR bit offset is not an integer or out of range"));
     }
 
-    /** Returns a copy of a value that is long enough to contain the bit. */
-    static byte[] extended(Bytes value, long offset, Keyspace keyspace) throws CommandException {
-        if (offset / Byte.SIZE >= keyspace.context().maxValueBytes()) {
-            throw CommandException.limit(Errors.TOO_LONG);
-        }
-        byte[] copy = new byte[Math.max(value.length(), (int) (offset / Byte.SIZE) + 1)];
-        value.copyTo(copy, 0);
-        return copy;
-    }
-
     /** Returns the 64 bits that start at a byte. */
     static long word(ByteBuffer bits, int index) {
         return index + Long.BYTES <= bits.limit()
@@ -41,7 +30,11 @@ final class Bits {
     }
 
     /** Returns up to 64 bits as an unsigned number. */
-    static long read(ByteBuffer bits, long offset, int width) {
+    static long read(StoredString string, long offset, int width) {
+        return read(covering(string, offset, width).asBuffer(), offset % Byte.SIZE, width);
+    }
+
+    private static long read(ByteBuffer bits, long offset, int width) {
         long number = 0;
         for (long bit = offset; bit < offset + width; bit++) {
             int index = (int) (bit / Byte.SIZE);
@@ -50,8 +43,18 @@ final class Bits {
         return number;
     }
 
-    /** Writes the low bits of a number. */
-    static void write(byte[] bits, long offset, int width, long number) {
+    private static Bytes covering(StoredString string, long offset, int width) {
+        return string.read(offset / Byte.SIZE, Math.ceilDiv(offset + width, Byte.SIZE));
+    }
+
+    /** Writes the low bits of a number, within the length of the string. */
+    static void write(StoredString string, long offset, int width, long number) {
+        byte[] bits = covering(string, offset, width).toArray();
+        write(bits, offset % Byte.SIZE, width, number);
+        string.write(offset / Byte.SIZE, Bytes.wrap(bits));
+    }
+
+    private static void write(byte[] bits, long offset, int width, long number) {
         for (long bit = offset; bit < offset + width; bit++) {
             int index = (int) (bit / Byte.SIZE);
             boolean isSet = ((number >>> (offset + width - 1 - bit)) & 1) != 0;

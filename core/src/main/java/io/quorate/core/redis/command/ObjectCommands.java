@@ -59,12 +59,15 @@ final class ObjectCommands {
 
     /** A collection without pages has the name of Redis's compact encoding. */
     private static String encoding(StoredCollection collection) {
-        if (collection.type() == CollectionType.STREAM || collection.hasPages()) {
+        if (collection.type() == CollectionType.STREAM
+                || collection.type() == CollectionType.STRING
+                || collection.hasPages()) {
             return switch (collection.type()) {
                 case HASH, SET -> "hashtable";
                 case LIST -> "quicklist";
                 case ZSET -> "skiplist";
                 case STREAM -> "stream";
+                case STRING -> "raw";
             };
         }
         boolean hasOnlyIntegers = collection.type() == CollectionType.SET
@@ -109,12 +112,15 @@ final class ObjectCommands {
 
     /** Extrapolates from the first elements. A sorted set stores each member twice. */
     private static long pageBytes(StoredCollection collection) {
-        double average = collection.primary().examine(0, Math.min(SAMPLES, collection.length())).stream()
+        double average = collection
+                .primary()
+                .examine(0, Math.min(SAMPLES, collection.primary().size()))
+                .stream()
                 .mapToInt(item -> ELEMENT_OVERHEAD_BYTES
                         + item.key().length()
                         + item.value().length())
                 .average()
                 .orElse(0);
-        return Math.round(average * collection.length()) * (collection.type() == CollectionType.ZSET ? 2 : 1);
+        return Math.round(average * collection.primary().size()) * (collection.type() == CollectionType.ZSET ? 2 : 1);
     }
 }

@@ -3,23 +3,25 @@ package io.quorate.core.redis.command;
 import static io.quorate.core.redis.CommandFamily.STRING;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.CommandSpec.Span;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
+import io.quorate.core.redis.StoredString;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Commands that read a value or change part of it. */
 final class StringCommands {
-
-    /** Redis refuses a longer string too, so that is an ordinary error, which rolls nothing back. */
-    private static final long REDIS_MAX_BYTES = 512L << 20;
 
     private StringCommands() {}
 
@@ -44,17 +46,16 @@ final class StringCommands {
                         "SETRANGE", 4, "Overwrites part of a value, starting at an offset.", StringCommands::setRange));
     }
 
-    private static Reply getAll(Arguments arguments, Keyspace keyspace) {
-        return new Reply.Array(arguments.from(1).stream()
-                .map(key -> keyspace.stored(key)
-                        .filter(value -> !Keyspace.isCollection(value))
-                        .<Reply>map(value -> new Reply.Bulk(value.bytes()))
-                        .orElse(Reply.NULL))
-                .toList());
+    private static Reply getAll(Arguments arguments, Keyspace keyspace) throws CommandException {
+        List<Reply> values = new ArrayList<>(arguments.count());
+        for (Bytes key : arguments.from(1)) {
+            values.add(Values.reply(keyspace, keyspace.stored(key).filter(Keyspace::isString)));
+        }
+        return new Reply.Array(values);
     }
 
     private static Reply length(Arguments arguments, Keyspace keyspace) throws CommandException {
-        return new Reply.Int(Values.bytes(keyspace, arguments.at(1)).length());
+        return new Reply.Int(StoredString.open(keyspace, arguments.at(1)).length());
     }
 
     private static Reply getDel(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -86,7 +87,7 @@ final class StringCommands {
     }
 
     private static Reply append(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Bytes old = Values.bytes(keyspace, arguments.at(1));
+        StoredString old = StoredString.open(keyspace, arguments.at(1));
         return overwrite(keyspace, arguments.at(1), old.length(), arguments.at(2), "append");
     }
 
@@ -94,12 +95,14 @@ final class StringCommands {
     private static Reply getRange(Arguments arguments, Keyspace keyspace) throws CommandException {
         long first = arguments.integer(2);
         long last = arguments.integer(3);
-        Bytes bytes = Values.bytes(keyspace, arguments.at(1));
-        int length = bytes.length();
+        StoredString string = StoredString.open(keyspace, arguments.at(1));
+        int length = string.length();
         long from = Math.max(0, first < 0 ? first + length : first);
         long to = Math.min(length - 1L, Math.max(0, last < 0 ? last + length : last));
         boolean isEmpty = from > to || (first < 0 && last < 0 && first > last);
-        return new Reply.Bulk(isEmpty ? Bytes.EMPTY : bytes.slice((int) from, (int) to + 1));
+        long end = isEmpty ? from : to + 1;
+        keyspace.hold(end - from);
+        return new Reply.Bulk(string.read(from, end));
     }
 
     private static Reply setRange(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -114,17 +117,15 @@ final class StringCommands {
 
     private static Reply overwrite(Keyspace keyspace, Bytes key, long offset, Bytes part, String event)
             throws CommandException {
-        Bytes old = Values.bytes(keyspace, key);
-        if (offset > REDIS_MAX_BYTES - part.length()) {
+        StoredString string = StoredString.open(keyspace, key);
+        // Redis refuses a longer string too, so that is an ordinary error, which rolls nothing back.
+        if (offset > Limits.MAX_STRING_BYTES - part.length()) {
             throw new CommandException(Errors.TOO_LONG);
         }
-        if (offset > keyspace.context().maxValueBytes() - part.length()) {
-            throw CommandException.limit(Errors.TOO_LONG);
-        }
-        byte[] joined = new byte[Math.max(old.length(), (int) offset + part.length())];
-        old.copyTo(joined, 0);
-        part.copyTo(joined, (int) offset);
-        Values.update(keyspace, key, Bytes.wrap(joined), event);
-        return new Reply.Int(joined.length);
+        string.extend(offset + part.length());
+        string.write(offset, part);
+        string.save(key, new Lifetime.Keep());
+        keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, event, key);
+        return new Reply.Int(string.length());
     }
 }

@@ -9,6 +9,8 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.StoredString;
+import java.util.Optional;
 
 /** Converts between stored values and Redis arguments and replies. */
 public final class Values {
@@ -30,29 +32,23 @@ public final class Values {
         }
     }
 
-    /** Returns the bytes of a key's value; empty if the key does not exist. */
-    static Bytes bytes(Keyspace keyspace, Bytes key) throws CommandException {
-        return keyspace.value(key).map(Value::bytes).orElse(Bytes.EMPTY);
-    }
-
-    /** Replaces the bytes of a value, preserving its TTL, form and content type. */
-    static void update(Keyspace keyspace, Bytes key, Bytes bytes) throws CommandException {
+    /** Replaces the bytes of a value, preserving its TTL, form and content type, and publishes the keyspace event. */
+    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) throws CommandException {
         Value updated = keyspace.value(key)
                 .map(value -> new Value(bytes, value.contentType(), value.form()))
                 .orElseGet(() -> Value.raw(bytes, Value.OCTET_STREAM));
         keyspace.put(key, updated, new Lifetime.Keep());
-    }
-
-    /** Replaces the bytes of a value, and publishes the keyspace event. */
-    static void update(Keyspace keyspace, Bytes key, Bytes bytes, String event) throws CommandException {
-        update(keyspace, key, bytes);
         keyspace.notifyKeyspaceEvent(KeyspaceEvents.STRING, event, key);
     }
 
     /** Returns a key's value as a bulk reply, or null if the key does not exist. */
     static Reply reply(Keyspace keyspace, Bytes key) throws CommandException {
-        return keyspace.value(key)
-                .<Reply>map(found -> new Reply.Bulk(found.bytes()))
-                .orElse(Reply.NULL);
+        return reply(keyspace, keyspace.value(key));
+    }
+
+    static Reply reply(Keyspace keyspace, Optional<Value> stored) throws CommandException {
+        return stored.isEmpty()
+                ? Reply.NULL
+                : new Reply.Bulk(StoredString.load(keyspace, stored.get()).bytes());
     }
 }

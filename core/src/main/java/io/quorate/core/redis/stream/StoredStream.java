@@ -1,6 +1,7 @@
 package io.quorate.core.redis.stream;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
@@ -33,7 +34,7 @@ final class StoredStream {
     static final int TRIM_BATCH = 100;
 
     /** Leaves room for other fields next to the largest value. */
-    private static final int MAX_ENTRY_BYTES = 65 << 20;
+    private static final int MAX_ENTRY_BYTES = Limits.MAX_LARGE_VALUE_BYTES + Limits.MAX_VALUE_BYTES;
 
     /** The position of an ID, or a group's count of read entries, that deletions have made unknown. */
     static final long UNKNOWN = -1;

@@ -7,6 +7,7 @@ import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.collection.PagedString;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -29,8 +30,8 @@ public final class Elements {
     private static final long SLICE_BYTES = 4 << 20;
 
     /**
-     * The elements that are read between two checks of the size. Even the largest stay within the budget of an atomic
-     * command.
+     * The elements that are read between two checks of the size. Unless pages are stored in chunks, even the largest stay
+     * within a short budget.
      */
     private static final int STEP = 4;
 
@@ -48,22 +49,26 @@ public final class Elements {
      */
     public static Slice read(StoredCollection collection, long cursor, int limit) {
         BiFunction<Long, Long, List<Element>> range = reader(collection);
-        long size = collection.type() == CollectionType.STREAM
-                ? new StreamElements(collection).positions()
-                : collection.length();
+        long size = switch (collection.type()) {
+            case STREAM -> new StreamElements(collection).positions();
+            case STRING -> 1 + collection.primary().size();
+            case HASH, LIST, SET, ZSET -> collection.length();
+        };
+        int step = collection.hasOverflows() ? 1 : STEP;
         long at = Math.min(cursor, size);
         long end = Math.min(size, at + limit);
         List<Element> elements = new ArrayList<>();
         PageUnavailable unavailable = null;
-        for (long bytes = 0; at < end && bytes < SLICE_BYTES; at = Math.min(end, at + STEP)) {
+        for (long bytes = 0; at < end && bytes < SLICE_BYTES; at = Math.min(end, at + step)) {
             try {
-                for (Element element : range.apply(at, Math.min(end, at + STEP))) {
+                for (Element element : range.apply(at, Math.min(end, at + step))) {
                     elements.add(element);
                     bytes += element.bytes();
                 }
             } catch (PageUnavailable missed) {
                 // The other missing pages must be found in the same round.
                 unavailable = missed;
+                bytes += collection.type() == CollectionType.STRING ? (long) step * PagedString.CHUNK_BYTES : 0;
             }
         }
         if (unavailable != null) {
@@ -94,6 +99,7 @@ public final class Elements {
                                         Kind.SCORED_MEMBER, entry.member(), Bytes.utf8(Scores.format(entry.score()))))
                                 .toList();
             case STREAM -> new StreamElements(collection)::range;
+            case STRING -> (from, to) -> StringElements.range(new PagedString(collection), from, to);
         };
     }
 
@@ -115,6 +121,7 @@ public final class Elements {
                 }
                 case LIST -> collection.primary().insert(collection.length(), new Item(Bytes.EMPTY, first));
                 case STREAM -> new StreamElements(collection).append(element);
+                case STRING -> StringElements.append(new PagedString(collection), element);
             }
         }
         PageUnavailable.forEach(insertions, Runnable::run);
@@ -127,7 +134,8 @@ public final class Elements {
 
     /** Encodes elements: {@code (kind:varint count:varint part:string…)…}. */
     public static Bytes pack(List<Element> elements) {
-        BytePacker packer = new BytePacker(elements.size() * Long.SIZE);
+        BytePacker packer = new BytePacker(
+                Math.toIntExact(elements.stream().mapToLong(Element::bytes).sum()));
         for (Element element : elements) {
             packer.varint(KINDS.indexOf(element.kind())).varint(element.parts().size());
             element.parts().forEach(packer::string);

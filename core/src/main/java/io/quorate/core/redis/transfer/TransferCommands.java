@@ -3,6 +3,7 @@ package io.quorate.core.redis.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -13,16 +14,18 @@ import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
+import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.StoredString;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The commands with which a gateway reads and replaces collections. They take stored keys, and so run in database 0. They
+ * The commands with which a gateway transfers collections and large strings. They take stored keys, and so run in database 0. They
  * are in no command table, so neither a client nor a script can call them.
  */
 public final class TransferCommands {
@@ -40,6 +43,18 @@ public final class TransferCommands {
     private static final CommandSpec<LeaderCommand> WRITE =
             CommandFamily.KEY.writes("QUORATE.WRITE", 8, "", TransferCommands::runWrite);
 
+    private static final CommandSpec<LeaderCommand> LOAD =
+            CommandFamily.KEY.reads("QUORATE.LOAD", 2, "", TransferCommands::runLoad);
+
+    private static final CommandSpec<LeaderCommand> STAGE =
+            CommandFamily.KEY.writes("QUORATE.STAGE", 5, "", TransferCommands::runStage);
+
+    private static final CommandSpec<LeaderCommand> ROOT = CommandFamily.KEY.reads(
+            "QUORATE.ROOT",
+            3,
+            "",
+            (arguments, keyspace) -> reply(keyspace, arguments.at(2), keyspace.stored(arguments.at(2))));
+
     /**
      * A part of a collection. Pages with the same revision belong to the same state.
      *
@@ -52,7 +67,7 @@ public final class TransferCommands {
     private TransferCommands() {}
 
     public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
-        return Stream.of(READ, WRITE)
+        return Stream.of(READ, WRITE, LOAD, STAGE, ROOT)
                 .filter(spec -> spec.name().equals(command.keyword(0)))
                 .findFirst();
     }
@@ -70,6 +85,7 @@ public final class TransferCommands {
         }
         Elements.Slice slice = Elements.read(
                 found.get(), arguments.integer(2), Math.clamp(arguments.integer(3), 0, Elements.MAX_LIMIT));
+        keyspace.hold(slice.elements().stream().mapToLong(Element::bytes).sum());
         return new Reply.Array(Stream.of(
                         text(found.get().type().label()),
                         text(found.get().length()),
@@ -83,8 +99,7 @@ public final class TransferCommands {
 
     /** Decodes the reply to a {@link #read} that found a collection. */
     public static Page page(Reply reply) {
-        List<Bytes> parts = ((Reply.Array) reply)
-                .items().stream().map(item -> ((Reply.Bulk) item).bytes()).toList();
+        List<Bytes> parts = parts(reply);
         return new Page(
                 parts.get(0).toString(),
                 Long.parseLong(parts.get(1).toString()),
@@ -136,10 +151,15 @@ public final class TransferCommands {
             staged.ifPresent(_ -> keyspace.delete(source));
             return CONDITION_FAILED;
         }
+        keyspace.hold(arguments.at(7).length());
         List<Element> elements = Elements.unpack(arguments.at(7));
         StoredCollection collection =
                 staged.orElseGet(() -> keyspace.newCollection(Elements.typeOf(elements.getFirst())));
         Elements.append(collection, elements);
+        int maxBytes = keyspace.context().maxValueBytes();
+        if (collection.type() == CollectionType.STRING && collection.length() > maxBytes) {
+            throw new CommandException("ERR a value has at most " + maxBytes + " bytes (MAX_VALUE_BYTES)");
+        }
         long ttlMillis = isLast ? arguments.integer(5) : StagingKeys.TTL_MILLIS;
         long expiresMillis = ttlMillis > 0 ? keyspace.nowMillis() + ttlMillis : arguments.integer(6);
         keyspace.delete(target);
@@ -153,6 +173,75 @@ public final class TransferCommands {
         keyspace.put(
                 target, value, expiresMillis == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expiresMillis));
         return Reply.OK;
+    }
+
+    /** Returns an atomic command whose reply is the {@link #record} of a key, with its whole string or its summary. */
+    public static AtomicCommand load(Bytes key) {
+        return AtomicCommand.of(new Arguments(List.of(text(LOAD.name()), key)));
+    }
+
+    private static Reply runLoad(Arguments arguments, Keyspace keyspace) throws CommandException {
+        Value value = keyspace.stored(arguments.at(1)).orElse(null);
+        if (value != null && Keyspace.isCollection(value)) {
+            value = Keyspace.isString(value) && StoredCollection.lengthOf(value) <= Limits.MAX_LARGE_VALUE_BYTES
+                    ? StoredString.load(keyspace, value)
+                    : StoredCollection.summarize(Record.of(value, Revision.NONE, 0, 0))
+                            .value();
+        }
+        return reply(keyspace, arguments.at(1), Optional.ofNullable(value));
+    }
+
+    /** Returns an atomic command that stores a large string under one of the key's {@link StagingKeys}. */
+    public static AtomicCommand stage(Bytes key, Bytes staging, Value value) {
+        return AtomicCommand.of(
+                new Arguments(List.of(text(STAGE.name()), key, staging, text(value.contentType()), value.bytes())));
+    }
+
+    private static Reply runStage(Arguments arguments, Keyspace keyspace) throws CommandException {
+        // Its staging key is inside the database, so FLUSHDB would remove the pages but not the key.
+        if (arguments.at(1).equals(Databases.prefix(Databases.of(arguments.at(1))))) {
+            throw new CommandException("ERR the marker of a database has at most " + Limits.MAX_VALUE_BYTES + " bytes");
+        }
+        StoredString.put(
+                keyspace,
+                arguments.at(2),
+                StoredString.valueOf(arguments.at(4), arguments.at(3).asUtf8().orElseThrow()),
+                new Lifetime.For(StagingKeys.TTL_MILLIS));
+        return Reply.OK;
+    }
+
+    /** Returns an atomic command whose reply is the {@link #record} of a staging key, as it is stored. */
+    public static AtomicCommand root(Bytes key, Bytes staging) {
+        return AtomicCommand.of(new Arguments(List.of(text(ROOT.name()), key, staging)));
+    }
+
+    private static Reply reply(Keyspace keyspace, Bytes key, Optional<Value> value) {
+        return value.isEmpty()
+                ? Reply.NULL
+                : new Reply.Array(Stream.of(
+                                value.get().bytes(),
+                                text(value.get().contentType()),
+                                text(keyspace.revision(key)),
+                                text(keyspace.expiresMillis(key)))
+                        .<Reply>map(Reply.Bulk::new)
+                        .toList());
+    }
+
+    /** Decodes the reply to a {@link #load} or {@link #root}; empty if the key does not exist. */
+    public static Optional<Record> record(Reply reply) {
+        return Optional.of(reply)
+                .filter(Reply.Array.class::isInstance)
+                .map(TransferCommands::parts)
+                .map(parts -> Record.of(
+                        StoredString.valueOf(parts.get(0), parts.get(1).asUtf8().orElseThrow()),
+                        Revision.parse(parts.get(2).toString()).orElseThrow(),
+                        0,
+                        Long.parseLong(parts.get(3).toString())));
+    }
+
+    private static List<Bytes> parts(Reply reply) {
+        return ((Reply.Array) reply)
+                .items().stream().map(item -> ((Reply.Bulk) item).bytes()).toList();
     }
 
     private static Optional<StoredCollection> open(Keyspace keyspace, Bytes key) throws CommandException {

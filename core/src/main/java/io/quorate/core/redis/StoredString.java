@@ -1,0 +1,133 @@
+package io.quorate.core.redis;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
+import io.quorate.api.Value;
+import io.quorate.api.ValueForm;
+import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.PagedString;
+import io.quorate.core.collection.StoredCollection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A string that one command has opened. Its changes are private until it is {@linkplain #save saved}. It is one record up
+ * to {@link Limits#MAX_VALUE_BYTES}, and a {@link PagedString} from then on.
+ */
+public final class StoredString {
+
+    private static final Value EMPTY = Value.raw(Bytes.EMPTY, Value.OCTET_STREAM);
+
+    private final Keyspace keyspace;
+
+    /** The form and content type, and the bytes unless the string is paged. */
+    private Value plain;
+
+    /** The array behind {@link #plain}, once it has been copied for a change. */
+    private byte @Nullable [] changed;
+
+    private @Nullable PagedString paged;
+
+    private StoredString(Keyspace keyspace, Value stored) {
+        this.keyspace = keyspace;
+        this.plain = stored;
+        if (Keyspace.isCollection(stored)) {
+            paged = new PagedString(StoredCollection.open(stored, keyspace.collectionPages()));
+            plain = valueOf(Bytes.EMPTY, paged.contentType());
+        }
+    }
+
+    /** Returns an empty string if the key does not exist. */
+    public static StoredString open(Keyspace keyspace, Bytes key) throws CommandException {
+        return new StoredString(keyspace, keyspace.value(key).orElse(EMPTY));
+    }
+
+    public static StoredString empty(Keyspace keyspace) {
+        return new StoredString(keyspace, EMPTY);
+    }
+
+    /** @param contentType empty for the JSON form */
+    public static Value valueOf(Bytes bytes, String contentType) {
+        return new Value(bytes, contentType, contentType.isEmpty() ? ValueForm.JSON : ValueForm.RAW);
+    }
+
+    /** Returns the whole string for which the value of a key stands. */
+    public static Value load(Keyspace keyspace, Value stored) throws CommandException {
+        if (!Keyspace.isCollection(stored)) {
+            return stored;
+        }
+        StoredString string = new StoredString(keyspace, stored);
+        keyspace.hold(string.length());
+        return valueOf(string.read(0, string.length()), string.plain.contentType());
+    }
+
+    /** Sets a key to a value of any length. */
+    public static void put(Keyspace keyspace, Bytes key, Value value, Lifetime lifetime) {
+        StoredString string = new StoredString(keyspace, value);
+        string.growTo(value.bytes().length());
+        string.save(key, lifetime);
+    }
+
+    public int length() {
+        return paged == null ? plain.bytes().length() : paged.length();
+    }
+
+    /** Returns the bytes from {@code from} to {@code to}, exclusive, as far as they exist. They are valid until a write. */
+    public Bytes read(long from, long to) {
+        int end = (int) Math.min(to, length());
+        if (from >= end) {
+            return Bytes.EMPTY;
+        }
+        if (paged == null) {
+            return end - from == length() ? plain.bytes() : plain.bytes().slice((int) from, end);
+        }
+        keyspace.collectionPages().admitAssembled(end - from);
+        return paged.read((int) from, end);
+    }
+
+    /** Appends zeros until the string has this length; returns whether it was shorter. */
+    public boolean extend(long length) throws CommandException {
+        if (length > keyspace.context().maxValueBytes()) {
+            throw CommandException.limit(Errors.TOO_LONG);
+        }
+        boolean grows = length > length();
+        if (grows) {
+            growTo((int) length);
+        }
+        return grows;
+    }
+
+    private void growTo(int length) {
+        if (paged == null && length > Limits.MAX_VALUE_BYTES) {
+            paged = new PagedString(keyspace.newCollection(CollectionType.STRING));
+            paged.write(0, plain.bytes());
+        }
+        if (paged != null) {
+            paged.describe(length, plain.contentType());
+        } else if (length > length()) {
+            copy(length);
+        }
+    }
+
+    private byte[] copy(int length) {
+        byte[] bytes = new byte[length];
+        plain.bytes().copyTo(bytes, 0);
+        plain = new Value(Bytes.wrap(bytes), plain.contentType(), plain.form());
+        changed = bytes;
+        return bytes;
+    }
+
+    /** Overwrites bytes within the length. */
+    public void write(long offset, Bytes part) {
+        if (paged == null) {
+            part.copyTo(changed == null ? copy(length()) : changed, (int) offset);
+        } else {
+            paged.write((int) offset, part);
+        }
+    }
+
+    public void save(Bytes key, Lifetime lifetime) {
+        changed = null;
+        keyspace.put(key, paged == null ? plain : keyspace.encode(key, paged.stored()), lifetime);
+    }
+}

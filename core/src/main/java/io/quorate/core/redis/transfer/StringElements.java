@@ -1,0 +1,75 @@
+package io.quorate.core.redis.transfer;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
+import io.quorate.api.Element;
+import io.quorate.api.Element.Kind;
+import io.quorate.api.Limits;
+import io.quorate.api.Value;
+import io.quorate.core.collection.PagedString;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Converts between a large string and its {@link Element}s: a header, then the chunks. */
+public final class StringElements {
+
+    private StringElements() {}
+
+    /** Returns the elements of a value of more than {@link Limits#MAX_VALUE_BYTES}. */
+    public static Stream<Element> of(Value value) {
+        Bytes bytes = value.bytes();
+        return Stream.concat(
+                Stream.of(header(bytes.length(), value.contentType())),
+                IntStream.iterate(0, offset -> offset < bytes.length(), offset -> offset + PagedString.CHUNK_BYTES)
+                        .mapToObj(offset -> chunk(
+                                offset,
+                                bytes.slice(offset, Math.min(bytes.length(), offset + PagedString.CHUNK_BYTES)))));
+    }
+
+    static List<Element> range(PagedString string, long from, long to) {
+        List<Element> elements = new ArrayList<>();
+        if (from == 0) {
+            elements.add(header(string.length(), string.contentType()));
+        }
+        string.stored()
+                .primary()
+                .range(Math.max(0, from - 1), to - 1)
+                .forEach(item -> elements.add(chunk(PagedString.offsetOf(item), item.value())));
+        return elements;
+    }
+
+    static void append(PagedString string, Element element) throws CommandException {
+        long number = Arguments.number(element.parts().getFirst()).orElse(-1L);
+        Bytes bytes = element.parts().getLast();
+        if ((element.kind() == Kind.STRING_HEADER) != (string.length() == 0)) {
+            throw new CommandException("ERR only the first element of a string has, and must have, its length");
+        }
+        if (element.kind() == Kind.CHUNK) {
+            if (number < 0 || number > string.length() - bytes.length()) {
+                throw new CommandException("ERR a chunk lies outside the string");
+            }
+            string.write((int) number, bytes);
+        } else if (number <= Limits.MAX_VALUE_BYTES || number > Limits.MAX_STRING_BYTES) {
+            throw new CommandException("ERR the length of a string in chunks must be from "
+                    + (Limits.MAX_VALUE_BYTES + 1) + " to " + Limits.MAX_STRING_BYTES);
+        } else {
+            string.describe(
+                    (int) number,
+                    bytes.asUtf8()
+                            .filter(type -> Value.isStorableType(type) && !type.equals(CollectionSummary.CONTENT_TYPE))
+                            .orElseThrow(() -> new CommandException("ERR the content type cannot be stored")));
+        }
+    }
+
+    private static Element header(int length, String contentType) {
+        return Element.of(Kind.STRING_HEADER, Bytes.utf8(Integer.toString(length)), Bytes.utf8(contentType));
+    }
+
+    private static Element chunk(int offset, Bytes bytes) {
+        return Element.of(Kind.CHUNK, Bytes.utf8(Integer.toString(offset)), bytes);
+    }
+}
