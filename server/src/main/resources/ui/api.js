@@ -272,6 +272,9 @@ function queryOf(parameters) {
 
 /** The beginning of a value, or the type and length of a collection. */
 export function previewOf({ value, valueBase64, collection }) {
+  if (collection?.type === "string") {
+    return `string, ${collection.length.toLocaleString()} bytes`;
+  }
   if (collection) {
     return `${collection.type}, ${collection.length.toLocaleString()} ${collection.length === 1 ? "element" : "elements"}`;
   }

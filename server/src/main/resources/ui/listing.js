@@ -75,6 +75,6 @@ export function Listing({ prefix, isTree, worker, omitted, hidden, selected, cha
 function Details({ item: { collection, size, expiresAt } }) {
   return html`
     <td>${collection?.type ?? "string"}</td>
-    <td class="nowrap numbers">${collection ? counted(collection.length, "element") : size === undefined ? "–" : byteSize(size)}</td>
+    <td class="nowrap numbers">${collection ? counted(collection.length, collection.type === "string" ? "byte" : "element") : size === undefined ? "–" : byteSize(size)}</td>
     <td>${expiresAt ? html`<${TimeLeft} until=${expiresAt} />` : html`<span class="muted">none</span>`}</td>`;
 }

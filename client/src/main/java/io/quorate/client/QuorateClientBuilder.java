@@ -55,7 +55,7 @@ public final class QuorateClientBuilder {
     public static final int MAX_ATTEMPTS = 64;
 
     /** The default for {@link #maxResponseBytes}: the largest value plus a margin. */
-    public static final int MAX_RESPONSE_BYTES = Limits.MAX_VALUE_BYTES + (64 << 10);
+    public static final int MAX_RESPONSE_BYTES = Limits.MAX_LARGE_VALUE_BYTES + (64 << 10);
 
     /** The default for {@link #maxMapBytes}: enough for 16,384 partitions with seven replicas. */
     public static final int MAX_MAP_BYTES = 32 << 20;

@@ -5,6 +5,7 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import io.quorate.cli.FileFailure;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.transfer.Elements;
 import java.io.EOFException;
 import java.io.IOException;
@@ -48,7 +49,11 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
         last.add(element);
         lastBytes += element.bytes();
         bytes += element.bytes();
-        length += element.kind().compareTo(Kind.ENTRY) <= 0 ? 1 : 0;
+        if (element.kind() == Kind.STRING_HEADER) {
+            length = Math.max(0, Arguments.number(element.part("length")).orElse(0L));
+        } else if (element.kind().compareTo(Kind.ENTRY) <= 0) {
+            length++;
+        }
     }
 
     private void spill() {

@@ -122,7 +122,7 @@ final class Reconciler {
                     Problem.BAD_REQUEST,
                     "A two-way mirror cannot replicate Redis collections, because the last write would discard the other"
                             + " cluster's changes to all elements. Mirror one way, or choose a --prefix without"
-                            + " collections.");
+                            + " collections. A string of more than 1 MiB counts as one.");
         }
         return !base.isUnchanged(Side.FROM, CommonAncestor.revisionOf(atFrom))
                 || !base.isUnchanged(Side.TO, CommonAncestor.revisionOf(atTo));

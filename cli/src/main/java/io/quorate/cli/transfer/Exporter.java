@@ -80,7 +80,7 @@ public final class Exporter {
                     + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "") + "), because "
                     + (target.holdsCollections()
                             ? "they kept changing while they were read. Pause their writers, or use a backup."
-                            : "a directory holds only strings. Export to a file."));
+                            : "a directory holds only strings of up to 1 MiB. Export to a file."));
         }
         target.finish();
         progress.accept(keys);

@@ -1,6 +1,8 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.Limits;
 import io.quorate.cli.collection.ElementSpool;
+import io.quorate.core.redis.transfer.StringElements;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -13,10 +15,17 @@ final class JoinedSource {
         this.source = source;
     }
 
-    /** Like {@link RecordSource#next}. A collection that lacks a part is malformed. */
+    /** Like {@link RecordSource#next}. A collection that lacks a part is malformed. A large string becomes chunks. */
     Optional<RecordSource.Entry> next() throws IOException {
         Optional<RecordSource.Entry> next = lookahead.isPresent() ? lookahead : source.next();
         lookahead = Optional.empty();
+        if (next.isPresent()
+                && next.get().result() instanceof ParseResult.Parsed parsed
+                && parsed.record().record().value().bytes().length() > Limits.MAX_VALUE_BYTES) {
+            ElementSpool chunks = new ElementSpool();
+            StringElements.of(parsed.record().record().value()).forEach(chunks::add);
+            return Optional.of(new RecordSource.Entry(next.get().location(), ParseResult.of(parsed.record(), chunks)));
+        }
         return next.isPresent() && next.get().result() instanceof ParseResult.Part first
                 ? Optional.of(new RecordSource.Entry(next.get().location(), join(first)))
                 : next;

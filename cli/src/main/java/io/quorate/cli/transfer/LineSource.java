@@ -1,15 +1,23 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Reads JSON Lines: one object per line. Not thread-safe. */
 public final class LineSource implements RecordSource {
     private static final int CHUNK_BYTES = 1 << 16;
     private static final Bytes BYTE_ORDER_MARK = Bytes.copyOf(new byte[] {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF});
+
+    /** A line of a collection may have a field and a value of the largest size, if the heap allows parsing it. */
+    private static final long MAX_ELEMENTS_BYTES = Math.clamp(
+            Runtime.getRuntime().maxMemory() / 12,
+            RecordLine.MAX_BYTES,
+            4L * Limits.MAX_LARGE_VALUE_BYTES + RecordLine.MAX_BYTES);
 
     private final InputStream in;
     private final byte[] chunk = new byte[CHUNK_BYTES];
@@ -25,6 +33,7 @@ public final class LineSource implements RecordSource {
     public Optional<Entry> next() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         long length = 0;
+        long limit = RecordLine.MAX_BYTES;
         boolean ended = false;
         while (!ended && fill()) {
             int end = from;
@@ -33,8 +42,13 @@ public final class LineSource implements RecordSource {
             }
             ended = end < to;
             // An oversized line is only measured, not buffered.
-            if (length <= RecordLine.MAX_BYTES) {
+            if (length <= limit) {
                 line.write(chunk, from, end - from);
+                if (length <= RecordLine.MAX_BYTES
+                        && line.size() > limit
+                        && line.toString(StandardCharsets.ISO_8859_1).contains("\"elements\":")) {
+                    limit = MAX_ELEMENTS_BYTES;
+                }
             }
             length += end - from;
             from = ended ? end + 1 : end;
@@ -43,7 +57,7 @@ public final class LineSource implements RecordSource {
             return Optional.empty();
         }
         number++;
-        return Optional.of(new Entry("line " + number, parse(line, length)));
+        return Optional.of(new Entry("line " + number, parse(line, length, limit)));
     }
 
     private boolean fill() throws IOException {
@@ -54,10 +68,10 @@ public final class LineSource implements RecordSource {
         return from < to;
     }
 
-    private ParseResult parse(ByteArrayOutputStream line, long length) {
-        if (length > RecordLine.MAX_BYTES) {
-            return new ParseResult.Unsupported(
-                    "the line has " + length + " bytes; the limit is " + RecordLine.MAX_BYTES);
+    private ParseResult parse(ByteArrayOutputStream line, long length, long limit) {
+        if (length > limit) {
+            return new ParseResult.Unsupported("the line has " + length + " bytes; the limit is " + limit
+                    + (limit > RecordLine.MAX_BYTES ? ", and depends on the heap (QUORATE_JAVA_OPTS=-Xmx)" : ""));
         }
         Bytes content = Bytes.wrap(line.toByteArray());
         // Concatenated files can have a byte-order mark on any line.

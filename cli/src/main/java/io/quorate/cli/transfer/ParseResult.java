@@ -18,8 +18,8 @@ public sealed interface ParseResult {
         if (key.length == 0 || key.length > Limits.MAX_KEY_BYTES) {
             return new Unsupported("a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes");
         }
-        return value.bytes().length() > Limits.MAX_VALUE_BYTES
-                ? new Unsupported("a value must have at most " + Limits.MAX_VALUE_BYTES + " bytes")
+        return value.bytes().length() > Limits.MAX_STRING_BYTES
+                ? new Unsupported("a value must have at most " + Limits.MAX_STRING_BYTES + " bytes")
                 : new Parsed(new KeyedRecord(Bytes.wrap(key), Record.of(value, Revision.NONE, 0, expiresMillis)));
     }
 

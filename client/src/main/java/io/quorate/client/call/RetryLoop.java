@@ -92,12 +92,14 @@ final class RetryLoop {
 
     private WireReply send(KnownWorker worker, Retryable<?> call, Deadline deadline) throws InterruptedException {
         long remainingMillis = Math.max(1, deadline.remainingMillis(timing.nanoTime()));
-        long timeoutMillis = call.isLongRunning()
+        WireRequest request = call.request();
+        // A large value would be just as slow on another worker.
+        boolean isLarge = request.body().orElse(Bytes.EMPTY).length() > BatchRequests.MAX_BODY_BYTES;
+        long timeoutMillis = call.isLongRunning() || isLarge
                 ? remainingMillis
                 : Math.min(settings.attemptTimeout().toMillis(), remainingMillis);
         WireReply reply;
         try {
-            WireRequest request = call.request();
             int maxBodyBytes = BatchRequests.isBatch(request)
                     ? Math.max(settings.maxResponseBytes(), BatchRequests.MAX_RESPONSE_BYTES)
                     : call.maxBodyBytes(settings.maxResponseBytes());

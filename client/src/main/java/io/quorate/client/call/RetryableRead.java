@@ -12,7 +12,7 @@ import java.util.function.Function;
 final class RetryableRead<T> implements Retryable<T> {
     enum Kind {
         LINEARIZABLE,
-        /** A page of a collection, whose response may be as large as that of a batch. */
+        /** A page of a collection, whose response may be larger than any value. */
         ELEMENTS,
         /** Any replica may serve the read. */
         ANY_REPLICA,
@@ -75,7 +75,10 @@ final class RetryableRead<T> implements Retryable<T> {
 
     @Override
     public int maxBodyBytes(int maxResponseBytes) {
-        return kind == Kind.ELEMENTS ? Math.max(maxResponseBytes, BatchRequests.MAX_RESPONSE_BYTES) : maxResponseBytes;
+        // JSON at most doubles an element, and the largest may follow a page of others.
+        return kind == Kind.ELEMENTS
+                ? (int) Math.min(Integer.MAX_VALUE, 2L * maxResponseBytes + BatchRequests.MAX_RESPONSE_BYTES)
+                : maxResponseBytes;
     }
 
     @Override

@@ -268,7 +268,10 @@ public final class Keyspace {
             keys.add(key);
         }
         budget.charge(keys.size());
-        keys.removeIf(key -> usedKeys.get(key) instanceof UsedKey used && used.isChanged && used.value == null);
+        keys.removeIf(key -> {
+            UsedKey used = usedKeys.get(key);
+            return used != null && used.isChanged && used.value == null;
+        });
         listedKeys += keys.size();
         touchedBytes += (long) keys.size() * Budget.CHANGE_BYTES;
         if (budget.isShort() && listedKeys > Budget.MAX_KEYS) {

@@ -8,11 +8,16 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import java.time.Duration;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
 /** A command that uses the Java client and accepts {@code --worker}. */
 abstract class KeyClientCommand extends RemoteCommand {
+
+    /** Enough for one attempt with the largest value. */
+    private static final Duration FILE_TIMEOUT = Duration.ofSeconds(15);
+
     @Mixin
     private WorkerOption worker = new WorkerOption();
 
@@ -21,9 +26,17 @@ abstract class KeyClientCommand extends RemoteCommand {
 
     /** Runs the command with a client that has the default settings. */
     void run(ControllerOption controller, Output out) throws RequestFailedException, CommandFailedException {
-        try (KeyClient client = new KeyClient(client(controller, _ -> {}))) {
+        try (KeyClient client = new KeyClient(client(controller, builder -> {
+            if (transfersFile()) {
+                builder.deadline(FILE_TIMEOUT.multipliedBy(2)).attemptTimeout(FILE_TIMEOUT);
+            }
+        }))) {
             run(client, out);
         }
+    }
+
+    boolean transfersFile() {
+        return false;
     }
 
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)

@@ -51,6 +51,11 @@ public final class KeyCommands {
             }
         }
 
+        @Override
+        boolean transfersFile() {
+            return file != null;
+        }
+
         /** A read of a collection is a bad request. If the key turns out not to hold one, that error stands. */
         private ElementsResult.Page firstPage(KeyClient client, Refusal ofRead) throws RequestFailedException {
             try {

@@ -89,6 +89,11 @@ public final class WriteCommands {
             print(out, "written, " + written(applied), json(key, applied), applied);
         }
 
+        @Override
+        boolean transfersFile() {
+            return file != null;
+        }
+
         private Value value() throws CommandFailedException {
             if ((value == null) == (file == null)) {
                 throw CommandFailedException.usage(

@@ -19,6 +19,7 @@ import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.UsedKey;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,9 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
     long reservedBytes;
     long loggedBytes;
 
+    /** A short budget misses every page that no earlier round of its command has asked for. */
+    private final Map<Bytes, Boolean> isLoaded = new HashMap<>();
+
     private long serial;
 
     /** An argument that is a list stands for its elements. */
@@ -63,6 +67,7 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
     }
 
     Reply run(AtomicCommand command) {
+        isLoaded.clear();
         return run(command, isAlwaysLong ? new Budget(this) : new Budget());
     }
 
@@ -76,6 +81,10 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
         keyspace.releasePages(key -> unexpired(key).map(Record::value));
         if (budget.isExceeded()) {
             return budget.isSpent() && budget.isShort() ? run(command, new Budget(this)) : budget.failure();
+        }
+        if (keyspace.collectionPages().hasMissed()) {
+            isLoaded.replaceAll((_, _) -> true);
+            return run(command, new Budget());
         }
         loggedBytes = keyspace.changedBytes();
         keyspace.collectionPages()
@@ -136,7 +145,8 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
     @Override
     public Optional<Bytes> collectionPage(Bytes pageKey) {
         readsUntilCancelled--;
-        return Optional.of(Objects.requireNonNull(pages.get(pageKey)));
+        return Optional.of(Objects.requireNonNull(pages.get(pageKey)))
+                .filter(_ -> wasLong || isLoaded.computeIfAbsent(pageKey, _ -> false));
     }
 
     @Override

@@ -95,7 +95,7 @@ final class UiKvHandler {
         }
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
-                () -> Representations.tooLarge(settings.maxValueBytes()),
+                () -> Representations.tooLarge(settings.maxSmallValueBytes()),
                 body -> forward(exchange, parameters, body));
     }
 
@@ -122,7 +122,7 @@ final class UiKvHandler {
     }
 
     private void send(Exchange exchange, String target, Bytes body, List<WorkerView> workers) {
-        Map<String, String> headers = new TreeMap<>(Map.of("Accept", MediaTypes.JSON));
+        Map<String, String> headers = new TreeMap<>(Map.of("Accept", MediaTypes.JSON, "Prefer", KvHandler.MINIMAL));
         if (exchange.method().equals("PUT") || exchange.method().equals("DELETE")) {
             headers.putAll(exchange.headers(CONDITION_HEADERS));
             headers.putAll(exchange.headers(List.of("Content-Type")));

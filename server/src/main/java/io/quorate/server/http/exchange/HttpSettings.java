@@ -95,10 +95,14 @@ public record HttpSettings(
                 certificates);
     }
 
-    /** Returns the size of the largest valid JSON body: a maximum-size value with every byte escaped. */
+    /** Returns the size of the largest value that is stored as one record, as those of a batch are. */
+    public int maxSmallValueBytes() {
+        return Math.min(maxValueBytes, Limits.MAX_VALUE_BYTES);
+    }
+
+    /** Returns the size of the largest valid JSON body with such a value: every byte is escaped. */
     public int maxJsonBodyBytes() {
-        return (int)
-                Math.min(Integer.MAX_VALUE, (long) maxValueBytes * Limit.JSON_ESCAPE_BYTES + Limit.JSON_FRAME_BYTES);
+        return maxSmallValueBytes() * Limit.JSON_ESCAPE_BYTES + Limit.JSON_FRAME_BYTES;
     }
 
     /**

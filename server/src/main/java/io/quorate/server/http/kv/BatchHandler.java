@@ -42,7 +42,7 @@ public final class BatchHandler {
                     "Specify the conditions of a batch in its items, with ifMatch or ifNoneMatch.");
         }
         exchange.readBody(
-                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
+                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxSmallValueBytes()), body -> {
                     JsonNode document = document(body);
                     List<BatchOperation> items = items(document.path("items"));
                     if (document.path("atomic").booleanValue(false)) {
@@ -82,7 +82,7 @@ public final class BatchHandler {
         List<BatchOperation> items = new ArrayList<>();
         for (JsonNode item : array) {
             try {
-                items.add(BatchOperation.of(item, settings.maxValueBytes()));
+                items.add(BatchOperation.of(item, settings.maxSmallValueBytes()));
             } catch (ProblemException rejection) {
                 throw rejection.withDetail(
                         "Item " + items.size() + ": " + rejection.detail() + " Nothing was written.");

@@ -1,8 +1,11 @@
 package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
+import io.quorate.api.ValueForm;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
@@ -17,11 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs the requests to {@code /collections/{key}} at the key's leader, and turns failures into responses. */
+/** Runs the requests for collections and large strings at the key's leader, and turns failures into responses. */
 final class CollectionExecutor {
+
+    /** The large values in flight. Each is copied a few times on its way. */
+    private static final long MAX_IN_FLIGHT_BYTES = Runtime.getRuntime().maxMemory() / 6;
+
+    /** Converting to or from JSON takes more copies, but of one value at a time. */
+    private static final long MAX_JSON_BYTES = Math.max(16 << 20, MAX_IN_FLIGHT_BYTES / 2);
 
     private final WorkerService service;
     private final HttpSettings settings;
+    private long inFlightBytes;
 
     CollectionExecutor(WorkerService service, HttpSettings settings) {
         this.service = service;
@@ -35,11 +45,47 @@ final class CollectionExecutor {
         return service.map().partitioning();
     }
 
-    /** @param respond receives the replies, unless the first one is an error */
+    /** The size of the largest value or element that a request can write now. */
+    int maxValueBytes() {
+        return service.level() < FeatureLevel.V0_4
+                ? settings.maxSmallValueBytes()
+                : Math.min(settings.maxValueBytes(), Limits.MAX_LARGE_VALUE_BYTES);
+    }
+
+    /** Buffers a body with such a value. In JSON, a large one may take twice its size. */
+    void readBody(Exchange exchange, ValueForm form, Consumer<Bytes> callback) {
+        int max = maxValueBytes();
+        int limit =
+                form == ValueForm.RAW ? max : settings.maxJsonBodyBytes() + 2 * (max - settings.maxSmallValueBytes());
+        long affordable = form == ValueForm.RAW ? MAX_IN_FLIGHT_BYTES : MAX_JSON_BYTES;
+        exchange.readBody(
+                (int) Math.min(limit, affordable),
+                () -> affordable < limit ? tooLargeForHeap(affordable) : Representations.tooLarge(max),
+                callback);
+    }
+
+    static void requireMemoryForJson(long bytes) {
+        if (bytes > MAX_JSON_BYTES) {
+            throw tooLargeForHeap(MAX_JSON_BYTES);
+        }
+    }
+
+    private static ProblemException tooLargeForHeap(long limit) {
+        return ProblemException.of(
+                Problem.VALUE_TOO_LARGE,
+                "The value exceeds the limit of " + limit
+                        + " bytes that this worker's heap allows. Raise it with QUORATE_JAVA_OPTS=-Xmx.");
+    }
+
+    /**
+     * @param valueBytes the size of the values in the request or its reply, as far as it is known
+     * @param respond receives the replies, unless the first one is an error
+     */
     void run(
             Exchange exchange,
             Bytes key,
             boolean writes,
+            long valueBytes,
             List<AtomicCommand> atomicCommands,
             Consumer<List<Reply>> respond) {
         if (!(writes
@@ -52,13 +98,15 @@ final class CollectionExecutor {
                 partition,
                 service.map().partitions(),
                 0,
-                settings.maxValueBytes(),
+                service.level() < FeatureLevel.V0_4 ? settings.maxSmallValueBytes() : settings.maxValueBytes(),
                 writes,
                 atomicCommands,
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
+        long reserved = valueBytes > Limits.MAX_VALUE_BYTES ? reserve(valueBytes) : 0;
         service.as(exchange.caller()).run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
+            inFlightBytes -= reserved;
             switch (outcome) {
                 case RedisOutcome.Done done
                 when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
@@ -78,11 +126,23 @@ final class CollectionExecutor {
         }));
     }
 
+    private long reserve(long bytes) {
+        if (bytes > MAX_IN_FLIGHT_BYTES) {
+            throw tooLargeForHeap(MAX_IN_FLIGHT_BYTES);
+        }
+        if (inFlightBytes + bytes > MAX_IN_FLIGHT_BYTES) {
+            throw ProblemException.of(Problem.OVERLOADED, "Too many large values are in flight. Retry the request.");
+        }
+        inFlightBytes += bytes;
+        return bytes;
+    }
+
     private static ProblemException problem(Bytes key, boolean writes, String error) {
         String[] codeAndMessage = error.split(" ", 2);
         String detail = Character.toUpperCase(codeAndMessage[1].charAt(0)) + codeAndMessage[1].substring(1) + ".";
         return switch (codeAndMessage[0]) {
             case "NOPERM" -> ProblemException.of(Problem.FORBIDDEN, "The user's roles do not permit this request.");
+            case "OOM" -> ProblemException.of(Problem.OVERLOADED, detail);
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
             case "WRONGTYPE" ->
                 ProblemException.badRequest(

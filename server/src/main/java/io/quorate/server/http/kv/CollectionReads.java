@@ -1,6 +1,7 @@
 package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.json.ElementJson;
@@ -29,7 +30,12 @@ public final class CollectionReads {
         }
         int limit = query.number("limit", 1, Elements.MAX_LIMIT, DEFAULT_LIMIT);
         executor.run(
-                exchange, key, false, List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)), replies -> {
+                exchange,
+                key,
+                false,
+                0,
+                List.of(TransferCommands.read(key, Long.parseLong(cursor), limit)),
+                replies -> {
                     if (replies.getFirst() instanceof Reply.Null) {
                         throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
                     }
@@ -38,6 +44,8 @@ public final class CollectionReads {
     }
 
     private static void respond(Exchange exchange, Bytes key, TransferCommands.Page page) {
+        CollectionExecutor.requireMemoryForJson(
+                page.elements().stream().mapToLong(Element::bytes).sum());
         exchange.with(HttpHeaders.ETAG, "\"" + page.revision() + '"')
                 .with(KvHeaders.REVISION, page.revision().toString());
         if (page.expiresMillis() != Record.NEVER) {

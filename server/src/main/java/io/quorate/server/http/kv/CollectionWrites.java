@@ -4,12 +4,16 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Condition;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
+import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.transfer.Elements;
 import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.redis.transfer.TransferCommands;
 import io.quorate.server.http.exchange.Exchange;
@@ -20,6 +24,8 @@ import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
 import io.vertx.core.http.HttpHeaders;
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -64,14 +70,12 @@ final class CollectionWrites {
         boolean hasMore = query.flag("more");
         Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
         Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
-        exchange.readBody(
-                settings.maxJsonBodyBytes(), () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
-                    AtomicCommand write =
-                            TransferCommands.write(key, source, target, expected, ttl, elements(body, part));
-                    List<AtomicCommand> atomicCommands =
-                            hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
-                    executor.run(exchange, key, true, atomicCommands, replies -> respond(exchange, replies));
-                });
+        executor.readBody(exchange, ValueForm.JSON, body -> {
+            AtomicCommand write = TransferCommands.write(key, source, target, expected, ttl, elements(body, part));
+            List<AtomicCommand> atomicCommands =
+                    hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
+            executor.run(exchange, key, true, body.length(), atomicCommands, replies -> respond(exchange, replies));
+        });
     }
 
     private static Optional<Revision> expected(Condition condition) {
@@ -111,7 +115,11 @@ final class CollectionWrites {
     private List<Element> elements(Bytes body, int part) {
         JsonNode document;
         try {
-            document = JsonDocuments.only(body.asUtf8().orElse(""));
+            String text = body.asUtf8().orElse("");
+            document = body.length() > settings.maxJsonBodyBytes() ? withFewNodes(text) : JsonDocuments.only(text);
+        } catch (IOException tooManyNodes) {
+            throw ProblemException.of(
+                    Problem.VALUE_TOO_LARGE, "The body has too many elements for its size. Send it in parts.");
         } catch (MalformedJsonException malformed) {
             throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
         }
@@ -121,12 +129,22 @@ final class CollectionWrites {
         }
         List<Element> elements = ElementJson.read(MAPPER.treeToValue(array, Object.class))
                 .orElseThrow(() -> ProblemException.badRequest(USAGE));
+        int max = executor.maxValueBytes();
+        // A leader of release 0.3.0 could not even decode the elements of a string.
         if (elements.stream()
-                .flatMap(element -> element.parts().stream())
-                .anyMatch(bytes -> bytes.length() > settings.maxValueBytes())) {
-            throw Representations.tooLarge(settings.maxValueBytes());
+                .anyMatch(element -> element.parts().stream().anyMatch(bytes -> bytes.length() > max)
+                        || (max <= Limits.MAX_VALUE_BYTES && Elements.typeOf(element) == CollectionType.STRING))) {
+            throw Representations.tooLarge(max);
         }
         return elements;
+    }
+
+    /** A tree is much larger than its text, so a large body must consist of a few large elements. */
+    private static JsonNode withFewNodes(String text) throws IOException, MalformedJsonException {
+        try (JsonDocuments json = new JsonDocuments(new StringReader(text), Integer.MAX_VALUE)) {
+            Optional<JsonNode> first = json.next();
+            return first.isPresent() && json.next().isEmpty() ? first.get() : MAPPER.missingNode();
+        }
     }
 
     /** The second reply has the new revision, unless the key has expired or the leader has stopped before it. */

@@ -11,6 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /** Extracts the value from a body {@code {"value": …}} without building a tree. */
@@ -18,7 +19,11 @@ final class JsonValue {
     private static final String NOT_AN_ENVELOPE =
             "A JSON body must be an object whose only member is \"value\", for example {\"value\":\"hello\"}. To"
                     + " store the document itself, add ?raw=true.";
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
     private static final int BYTE_ORDER_MARK_BYTES = 3;
 
     private JsonValue() {}

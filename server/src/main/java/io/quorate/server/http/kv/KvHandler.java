@@ -3,9 +3,9 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Value;
-import io.quorate.api.ValueForm;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.http.exchange.Exchange;
@@ -25,17 +25,24 @@ import java.util.function.Consumer;
  */
 public final class KvHandler {
     public static final String PREFIX = "/kv/";
+    /** With this value of the header {@code Prefer}, a read of a large string returns only its summary. */
+    public static final String MINIMAL = "return=minimal";
+
     private static final List<String> PUT_PARAMETERS =
             List.of("raw", WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
 
     private final WorkerService service;
     private final HttpSettings settings;
     private final KvReads reads;
+    private final CollectionExecutor executor;
+    private final LargeWrites largeWrites;
 
     public KvHandler(WorkerService service, HttpSettings settings) {
         this.service = service;
         this.settings = settings;
-        this.reads = new KvReads(service, settings);
+        this.executor = new CollectionExecutor(service, settings);
+        this.reads = new KvReads(service, settings, executor);
+        this.largeWrites = new LargeWrites(service, settings, executor);
     }
 
     public void handle(Exchange exchange) {
@@ -59,14 +66,15 @@ public final class KvHandler {
         Query query = exchange.query(PUT_PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
         Representations.BodyFormat bodyFormat = Representations.bodyFormat(exchange, query.flag("raw"));
-        int limit = bodyFormat.form() == ValueForm.JSON ? settings.maxJsonBodyBytes() : settings.maxValueBytes();
-        exchange.readBody(limit, () -> Representations.tooLarge(settings.maxValueBytes()), body -> {
-            Value value = Representations.value(bodyFormat, body, settings.maxValueBytes());
-            Lifetime ttl = parameters.ttl().orElse(Lifetime.FOREVER);
-            write(
-                    exchange,
-                    parameters.request(new Command.Put(key, value, parameters.condition(), ttl)),
-                    outcome -> WriteResponses.put(exchange, key, outcome));
+        executor.readBody(exchange, bodyFormat.form(), body -> {
+            Value value = Representations.value(bodyFormat, body, executor.maxValueBytes());
+            var put = new Command.Put(
+                    key, value, parameters.condition(), parameters.ttl().orElse(Lifetime.FOREVER));
+            if (value.bytes().length() > Limits.MAX_VALUE_BYTES) {
+                largeWrites.put(exchange, parameters, put);
+            } else {
+                write(exchange, parameters.request(put), outcome -> WriteResponses.put(exchange, key, outcome));
+            }
         });
     }
 

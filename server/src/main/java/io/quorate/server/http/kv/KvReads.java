@@ -1,7 +1,9 @@
 package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Condition;
+import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -11,6 +13,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.transfer.TransferCommands;
 import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
@@ -20,6 +23,7 @@ import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.Query;
 import io.vertx.core.http.HttpHeaders;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,6 +35,7 @@ final class KvReads {
 
     private final WorkerService service;
     private final HttpSettings settings;
+    private final CollectionExecutor executor;
 
     /**
      * @param condition the If-Match precondition
@@ -59,7 +64,8 @@ final class KvReads {
         }
     }
 
-    KvReads(WorkerService service, HttpSettings settings) {
+    KvReads(WorkerService service, HttpSettings settings, CollectionExecutor executor) {
+        this.executor = executor;
         this.service = service;
         this.settings = settings;
     }
@@ -72,7 +78,37 @@ final class KvReads {
         Condition condition = EntityTags.required(exchange.list(HttpHeaders.IF_MATCH));
         Read read = new Read(exchange, request, condition, trace(key, explain));
         service.as(exchange.caller())
-                .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> respond(read, outcome)));
+                .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> load(read, outcome)));
+    }
+
+    /** A replica returns only the summary of a large string. The key is then read again, at the leader. */
+    private void load(Read read, ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Found(Record summarized, Served served)
+                && bytesToLoad(summarized) > 0
+                && !KvHandler.MINIMAL.equals(read.exchange().header("Prefer"))) {
+            Bytes key = read.request().key();
+            executor.run(
+                    read.exchange(),
+                    key,
+                    false,
+                    bytesToLoad(summarized),
+                    List.of(TransferCommands.load(key)),
+                    replies -> respond(
+                            read,
+                            TransferCommands.record(replies.getFirst())
+                                    .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
+                                    .orElseGet(() -> new ReadOutcome.Missing(served))));
+        } else {
+            respond(read, outcome);
+        }
+    }
+
+    private static long bytesToLoad(Record record) {
+        return CollectionSummary.of(record.value())
+                .filter(Representations::isLargeString)
+                .map(CollectionSummary::length)
+                .filter(length -> length <= Limits.MAX_LARGE_VALUE_BYTES)
+                .orElse(0L);
     }
 
     private Optional<ReadTrace> trace(Bytes key, boolean requested) {
@@ -135,6 +171,7 @@ final class KvReads {
         } else if (form == ValueForm.RAW) {
             Representations.respondWithBytes(exchange, record.value(), preference);
         } else {
+            CollectionExecutor.requireMemoryForJson(record.value().bytes().length());
             exchange.json(200, json -> {
                 Representations.write(json, read.request().key(), record);
                 read.explanation(served).accept(json);

@@ -41,7 +41,7 @@ public final class ReplicateHandler {
         Bytes key = RequestKeys.of(exchange.path(), PREFIX);
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
-                () -> Representations.tooLarge(settings.maxValueBytes()),
+                () -> Representations.tooLarge(settings.maxSmallValueBytes()),
                 body -> service.as(exchange.caller())
                         .write(
                                 WriteRequest.of(command(key, body)),
@@ -59,7 +59,7 @@ public final class ReplicateHandler {
         if (!document.isObject() || !MEMBERS.containsAll(document.propertyNames())) {
             throw ProblemException.badRequest(USAGE);
         }
-        Value value = ValueMembers.value(document, settings.maxValueBytes());
+        Value value = ValueMembers.value(document, settings.maxSmallValueBytes());
         String origin = origin(document.path("origin"));
         return new Command.Replicate(key, value, timeMillis(document.path("originTimeMillis")), origin);
     }

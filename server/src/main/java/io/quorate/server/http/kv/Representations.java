@@ -7,12 +7,14 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.collection.CollectionType;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.MediaTypes;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.ResponseJson;
 import io.vertx.core.http.HttpHeaders;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
 
 /** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
@@ -69,7 +71,13 @@ public final class Representations {
     public static ProblemException tooLarge(int maxValueBytes) {
         return ProblemException.of(
                 Problem.VALUE_TOO_LARGE,
-                "The value exceeds the limit of " + maxValueBytes + " bytes (MAX_VALUE_BYTES).");
+                "The value exceeds the limit of " + maxValueBytes
+                        + switch (maxValueBytes) {
+                            case Limits.MAX_LARGE_VALUE_BYTES -> " bytes.";
+                            case Limits.MAX_VALUE_BYTES ->
+                                " bytes (MAX_VALUE_BYTES). If that setting is higher, write the value with PUT /kv/{key} once every node runs release 0.4.0.";
+                            default -> " bytes (MAX_VALUE_BYTES).";
+                        });
     }
 
     static ValueForm responseForm(Value value, MediaTypes.Preference preference) {
@@ -95,8 +103,20 @@ public final class Representations {
 
     static void write(JsonGenerator json, Bytes key, Record record) {
         ResponseJson.bytes(json, "key", key);
-        ResponseJson.bytes(json, "value", record.value().bytes());
+        Bytes bytes = record.value().bytes();
+        if (bytes.length() > Limits.MAX_VALUE_BYTES && hasControlCharacters(bytes)) {
+            // Escaping could make it six times as long.
+            json.writeBinaryProperty("valueBase64", bytes.toArray());
+        } else {
+            ResponseJson.bytes(json, "value", bytes);
+        }
         writeVersion(json, record);
+    }
+
+    private static boolean hasControlCharacters(Bytes bytes) {
+        return IntStream.range(0, bytes.length())
+                .map(bytes::at)
+                .anyMatch(next -> next >= 0 && next < ' ' && "\n\r\t".indexOf(next) < 0);
     }
 
     /** Writes everything that a client needs to store the record again. */
@@ -125,8 +145,20 @@ public final class Representations {
     /** Returns the error for reading the value as a string; empty unless it is the summary of a collection. */
     static Optional<ProblemException> wrongType(Bytes key, Value value) {
         return CollectionSummary.of(value)
-                .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a " + summary.type()
-                        + ", not a string. Read it with GET /collections/{key} or with Redis commands."));
+                .map(
+                        summary -> ProblemException.badRequest(
+                                "Key '" + key + "' holds a "
+                                        + (isLargeString(summary)
+                                                ? "string of " + summary.length()
+                                                        + " bytes, which is too large for this response. Read up to "
+                                                        + Limits.MAX_LARGE_VALUE_BYTES
+                                                        + " bytes with GET /kv/{key}, and more with GET /collections/{key} or GETRANGE."
+                                                : summary.type()
+                                                        + ", not a string. Read it with GET /collections/{key} or with Redis commands.")));
+    }
+
+    static boolean isLargeString(CollectionSummary summary) {
+        return summary.type().equals(CollectionType.STRING.label());
     }
 
     /** Writes the revision and the expiry time. */
