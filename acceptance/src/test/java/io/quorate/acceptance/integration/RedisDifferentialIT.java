@@ -41,7 +41,6 @@ class RedisDifferentialIT {
     /** The known differences, each with commands whose last replies differ. The random steps avoid them. */
     private static final String DIFFERENCES = """
             a key cannot be empty                      | GET ''
-            a value has at most MAX_VALUE_BYTES        | SETBIT a 8388608 1
             INCRBYFLOAT is decimal                     | SET a 1000.1; INCRBYFLOAT a 0.1
             INCRBYFLOAT takes no hexadecimal number    | INCRBYFLOAT a 0x10
             SAT stores a very low number as the lowest | BITFIELD a OVERFLOW SAT SET i8 0 -9223372036854775808 GET i8 0

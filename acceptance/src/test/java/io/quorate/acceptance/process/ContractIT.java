@@ -34,7 +34,8 @@ class ContractIT {
     private static final Set<Integer> WITHOUT_FAULTS =
             Set.of(200, 201, 204, 304, 400, 404, 405, 409, 410, 412, 413, 414, 421, 422, 431);
     /** The long heartbeat timeout prevents the replacement of stopped nodes. */
-    private static final String[] FLAGS = {"--partitions", "8", "--heartbeat-timeout", "60"};
+    private static final String[] FLAGS = {"--partitions", "8", "--heartbeat-timeout", "60", "--max-value-bytes", "1MiB"
+    };
 
     @Test
     void a_cluster_responds_as_documented() {

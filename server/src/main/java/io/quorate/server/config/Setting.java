@@ -224,9 +224,9 @@ SCRIPT_STEPS(
             WORKER,
             CLUSTER),
     MAX_VALUE_BYTES(
-            new Size(1, Limits.MAX_VALUE_BYTES),
-            "1MiB",
-            "Maximum size of a value. Can only be lowered.",
+            new Size(1, Limits.MAX_STRING_BYTES),
+            "512MiB",
+            "Maximum size of a value. One argument or request body has at most 64MiB. Can only be lowered.",
             WORKER,
             CLUSTER),
     REQUEST_TIMEOUT(new Time(50, 600_000), "2", "Timeout of a client request, in seconds.", Role.values()),

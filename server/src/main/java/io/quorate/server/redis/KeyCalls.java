@@ -90,7 +90,7 @@ final class KeyCalls {
             return whole(command);
         }
         if (spec.step() == 2) {
-            Values.checkPairs(arguments, client.settings().maxValueBytes());
+            Values.checkPairs(arguments, cluster.maxValueBytes());
         }
         Splitter splitter = new Splitter(command);
         int keys = (arguments.count() - 1) / spec.step();

@@ -69,7 +69,7 @@ class SettingsTest {
                 Arguments.of(Role.WORKER, Setting.MEMORY, "8888888888888GiB"),
                 Arguments.of(Role.WORKER, Setting.ZONE, "gr\uFFFDn"),
                 Arguments.of(Role.WORKER, Setting.MEMORY, "1KiB"),
-                Arguments.of(Role.WORKER, Setting.MAX_VALUE_BYTES, "2MiB"),
+                Arguments.of(Role.WORKER, Setting.MAX_VALUE_BYTES, "513MiB"),
                 Arguments.of(Role.WORKER, Setting.ADVERTISE_PEER, "worker1"),
                 Arguments.of(Role.WORKER, Setting.LOG_FORMAT, "xml"),
                 Arguments.of(Role.WORKER, Setting.ZONE, "a\nb"));

@@ -295,7 +295,7 @@ final class WriteEvaluator {
             if (!remote.take(change)) {
                 openEntry.add(change);
             }
-            change.clientKey().map(before::get).ifPresent(replaced -> dropPages(replaced, change, remote));
+            change.clientKey().map(before::get).ifPresent(replaced -> dropPages(replaced, changes, remote));
             if (rules.maySplitWrite()) {
                 openEntry.close();
             }
@@ -307,13 +307,14 @@ final class WriteEvaluator {
         return attempt.logged(write);
     }
 
-    /** Only a change of the TTL keeps a collection. */
-    private void dropPages(Record replaced, Change change, RemoteKeys remote) {
-        Bytes kept = change instanceof Change.Put put
-                ? StoredCollection.idOf(put.record().value())
-                : Bytes.EMPTY;
+    /** A change of the TTL keeps the pages, and so does the move of a large string from its staging key. */
+    private void dropPages(Record replaced, List<Change> changes, RemoteKeys remote) {
         Bytes id = StoredCollection.idOf(replaced.value());
-        if (rules.dropsReplacedPages(id.equals(kept)) && !remote.takePage(id, Bytes.EMPTY)) {
+        boolean isKept = id.isEmpty()
+                || changes.stream()
+                        .anyMatch(change -> change instanceof Change.Put put
+                                && id.equals(StoredCollection.idOf(put.record().value())));
+        if (rules.dropsReplacedPages(isKept) && !remote.takePage(id, Bytes.EMPTY)) {
             openEntry.dropPages(id);
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
@@ -81,6 +82,13 @@ public final class Cluster {
 
     public boolean acceptsLargeRequests() {
         return service.level() >= FeatureLevel.V0_4;
+    }
+
+    /** A leader of release 0.3.0 would store a longer string as one record. */
+    public int maxValueBytes() {
+        return acceptsLargeRequests()
+                ? settings.maxValueBytes()
+                : Math.min(settings.maxValueBytes(), Limits.MAX_VALUE_BYTES);
     }
 
     public ClusterMap map() {

@@ -261,7 +261,7 @@ public final class PartitionQueues {
                 first.partition(),
                 cluster.map().partitions(),
                 first.database(),
-                cluster.settings().maxValueBytes(),
+                cluster.maxValueBytes(),
                 writes,
                 atomicCommands,
                 scripts,
