@@ -49,6 +49,11 @@ def values():
     assert timed(client.append, "string", "end") == len(value) + 3
     assert timed(client.setbit, "bits", 2**32 - 1, 1) == 0 and timed(client.bitcount, "bits") == 1
     assert client.delete("string", "hash", "bits") == 3
+    with client.pubsub() as subscriber:
+        subscriber.subscribe("results")
+        assert next(subscriber.listen())["type"] == "subscribe"
+        timed(client.publish, "results", value)
+        assert next(subscriber.listen())["data"] == value
 
 
 def subscriptions():

@@ -19,6 +19,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.redis.DeliveryKeys;
 import io.quorate.core.redis.transfer.StagingKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,8 @@ public record ClusterSite(String id, AdminClient controllers, QuorateClient clie
             case RecordsResult.Records(List<Optional<Record>> records) ->
                 IntStream.range(0, keys.size())
                         .mapToObj(index -> records.get(index)
-                                .filter(record -> !(StagingKeys.matches(keys.get(index))
+                                .filter(record -> !((StagingKeys.matches(keys.get(index))
+                                                || DeliveryKeys.matches(keys.get(index)))
                                         && CollectionSummary.of(record.value()).isPresent()))
                                 .map(ClusterSite::asCopied))
                         .toList();

@@ -1,12 +1,12 @@
 package io.quorate.core.activity;
 
-import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import java.util.List;
 
 /** The commands on keys in a client request. Scans, watches and feeds have none. A Redis transaction counts as one. */

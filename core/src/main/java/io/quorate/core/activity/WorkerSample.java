@@ -36,5 +36,7 @@ public record WorkerSample(
             int blockedClients,
             long subscriptions,
             int cachedScripts,
-            Optional<Long> clientBytes, Optional<Long> longRequests, Optional<Long> redelivered) {}
+            Optional<Long> clientBytes,
+            Optional<Long> longRequests,
+            Optional<Long> redelivered) {}
 }

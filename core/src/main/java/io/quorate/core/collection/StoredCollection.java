@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.core.cluster.FeatureLevel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -101,6 +102,15 @@ public final class StoredCollection {
                         .raw(Bytes.wrap(rest))
                         .toBytes(),
                 stored.contentType());
+    }
+
+    /** Returns the feature level that a stored value needs. */
+    public static int levelOf(Value stored) {
+        return CollectionType.of(stored)
+                .map(type -> type == CollectionType.STRING || stored.bytes().at(0) == OVERFLOW_VERSION
+                        ? FeatureLevel.V0_4
+                        : FeatureLevel.V0_3)
+                .orElse(FeatureLevel.FIRST);
     }
 
     /** Returns the length of a collection from the value of its key. */

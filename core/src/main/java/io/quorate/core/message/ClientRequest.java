@@ -1,7 +1,5 @@
 package io.quorate.core.message;
 
-import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
@@ -15,9 +13,11 @@ import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.backup.RoundId;
+import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.command.LeaderCommands;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
 import java.util.stream.Collectors;
@@ -173,9 +173,15 @@ public sealed interface ClientRequest {
 
         @Override
         public boolean isAllowedBy(Permissions permissions) {
-            return permissions.allowsAnything() || DeliveryCommands.isHousekeeping(request); }
+            return permissions.allowsAnything() || DeliveryCommands.isHousekeeping(request);
+        }
 
-@Override public String describe() { return request.atomicCommands().stream().flatMap(atomicCommand -> LeaderCommands.storedKeys(atomicCommand, request.database()).stream()).limit(Budget.MAX_KEYS).map(ClientRequest::text)
+        @Override
+        public String describe() {
+            return request.atomicCommands().stream()
+                    .flatMap(atomicCommand -> LeaderCommands.storedKeys(atomicCommand, request.database()).stream())
+                    .limit(Budget.MAX_KEYS)
+                    .map(ClientRequest::text)
                     .collect(Collectors.joining(", ", request.writes() ? "write " : "read ", ""));
         }
 

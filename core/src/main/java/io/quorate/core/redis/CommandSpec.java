@@ -262,6 +262,9 @@ public record CommandSpec<H>(
             if (key.isEmpty()) {
                 throw CommandException.limit("ERR a key has at least one byte here");
             }
+            if (database > 0 && DeliveryKeys.isReserved(key)) {
+                throw CommandException.limit("ERR the key is reserved for redelivery");
+            }
             if (key.length() > max) {
                 throw CommandException.limit("ERR the key is longer than " + max + " bytes");
             }

@@ -15,7 +15,10 @@ public final class DeliveryKeys {
         if (start <= 0 || storedKey.at(start) != LEASES.at(0)) {
             return false;
         }
-        Bytes key = Databases.clientKey(Databases.of(storedKey), storedKey);
-        return key.equals(LEASES) || key.equals(ELEMENTS);
+        return isReserved(Databases.clientKey(Databases.of(storedKey), storedKey));
+    }
+
+    static boolean isReserved(Bytes clientKey) {
+        return clientKey.equals(LEASES) || clientKey.equals(ELEMENTS);
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
  * entry  = term index (term - previousTerm):zigzag logTime:zigzag (index - commitIndex):zigzag count change...
  * change = PUT key body | DELETE key | EXPIRE space:u8 key | RECORD_OUTCOME id:bytes body | RENEW_SESSION id:bytes body
  *        | CHECKSUM comparison | BARRIER | TIME | CLEAR | CLEAR_RANGES count bound:bytes...
- *        | PUBLISH channel:bytes message:bytes isShard:flag (partition index)?
+ *        | PUBLISH channel:bytes message:bytes flags:u8 (partition index)? (offset totalBytes)?
  *        | PUT_PAGE key body | DELETE_PAGE key | PUT_PREPARED revision key body
  * </pre>
  *

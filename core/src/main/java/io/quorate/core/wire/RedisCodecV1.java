@@ -45,6 +45,8 @@ public final class RedisCodecV1 {
     private static final int VERSION = 1;
     private static final int WRITES = 1;
     private static final int SPANS_PARTITIONS = 2;
+    private static final int SHARD = 1;
+    private static final int FRAGMENT = 2;
 
     private static final int DONE = 1;
     private static final int NOT_SERVED = 2;
@@ -170,12 +172,28 @@ public final class RedisCodecV1 {
     static void writePublication(ByteWriter writer, Publication publication) {
         writer.bytes(publication.channel(), MAX);
         writer.bytes(publication.message(), MAX);
-        writer.flag(publication.isShard());
+        writer.u8((publication.isShard() ? SHARD : 0) | (publication.isFragment() ? FRAGMENT : 0));
         writePredecessor(writer, publication.after());
+        if (publication.isFragment()) {
+            writer.nonNegative(publication.offset());
+            writer.nonNegative(publication.totalBytes());
+        }
     }
 
     static Publication readPublication(ByteReader reader) {
-        return new Publication(reader.bytes(MAX), reader.bytes(MAX), reader.flag(), readPredecessor(reader));
+        Bytes channel = reader.bytes(MAX);
+        Bytes message = reader.bytes(MAX);
+        int flags = reader.u8();
+        Optional<Publication.Predecessor> after = readPredecessor(reader);
+        boolean isFragment = (flags & FRAGMENT) != 0;
+        int offset = isFragment ? reader.nonNegativeInt() : 0;
+        int totalBytes = isFragment ? reader.nonNegativeInt() : message.length();
+        if (flags > (SHARD | FRAGMENT)
+                || offset > totalBytes - message.length()
+                || (isFragment && totalBytes == message.length())) {
+            throw reader.malformed("invalid message");
+        }
+        return new Publication(channel, message, (flags & SHARD) != 0, after, offset, totalBytes);
     }
 
     private static void writePredecessor(ByteWriter writer, Optional<Publication.Predecessor> after) {

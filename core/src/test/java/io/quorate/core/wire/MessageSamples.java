@@ -281,7 +281,7 @@ final class MessageSamples {
                 "position-gone",
                 replied(new ClientReply.Watched(new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"))));
         replies.put("not-leader", new ForwardedReply.NotLeader(77, 8));
-replies.put("busy", new ForwardedReply.Busy(77, true));
+        replies.put("busy", new ForwardedReply.Busy(77, true));
         return replies;
     }
 

@@ -202,7 +202,9 @@ final class RandomMessages {
 
     private ForwardedReply forwardedReply() {
         long requestId = values.anyLong();
-        return switch (values.below(8)) { case 7 -> new ForwardedReply.Busy(requestId, values.below(2) == 0); case 0 -> new ForwardedReply.NotLeader(requestId, values.number());
+        return switch (values.below(8)) {
+            case 7 -> new ForwardedReply.Busy(requestId, values.below(2) == 0);
+            case 0 -> new ForwardedReply.NotLeader(requestId, values.number());
             case 6 -> new ForwardedReply.Replied(requestId, new ClientReply.Watched(watchOutcome()));
             case 5 -> new ForwardedReply.Replied(requestId, new ClientReply.Scanned(scanOutcome()));
             case 1, 2 -> new ForwardedReply.Replied(requestId, new ClientReply.Written(outcome()));

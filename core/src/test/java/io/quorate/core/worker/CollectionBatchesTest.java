@@ -11,6 +11,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
@@ -87,6 +88,12 @@ class CollectionBatchesTest extends RedisScenario {
         }
 
         assertThat(storedPages()).isEmpty();
+    }
+
+    /** At this level the short budget is final, so its limits can be observed. */
+    @Override
+    int level() {
+        return FeatureLevel.V0_3;
     }
 
     @Test

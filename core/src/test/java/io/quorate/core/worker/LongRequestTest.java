@@ -77,6 +77,16 @@ class LongRequestTest extends RedisScenario {
     }
 
     @Test
+    void anEndlessEvaluationIsStopped() {
+        run("hold w1 store");
+        send(1, LARGE);
+        IntStream.range(0, 490).forEach(_ -> run("settle", "wait 500ms"));
+        assertThat(replies()).contains("more than 240 seconds");
+        run("release w1");
+        assertThat(call(1, COUNTS)).isEqualTo("[nil 0 nil]");
+    }
+
+    @Test
     void aLeaderWithoutMemoryRefusesIt() {
         run("hold w1 memory");
         assertThat(call(1, LARGE)).startsWith("OOM").contains("-Xmx", "nothing was changed");

@@ -71,7 +71,8 @@ class RedisEvaluatorTest {
         run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
         cluster.all()
                 .forEach(worker -> worker.act(core -> {
-                    core.level(FeatureLevel.CURRENT);
+                    // At this level the short budget is final, so its limits can be observed.
+                    core.level(FeatureLevel.V0_3);
                     core.attach(new Endless());
                 }));
     }

@@ -38,6 +38,10 @@ abstract class RedisScenario {
         cluster.all().forEach(this::attach);
     }
 
+    int level() {
+        return FeatureLevel.CURRENT;
+    }
+
     void attach(ScenarioWorker worker) {
         RedisEnvironment environment = new RedisEnvironment() {
             @Override
@@ -56,7 +60,7 @@ abstract class RedisScenario {
             }
         };
         worker.act(core -> {
-            core.level(FeatureLevel.CURRENT);
+            core.level(level());
             core.attach(environment);
         });
     }

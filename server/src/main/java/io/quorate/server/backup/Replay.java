@@ -16,6 +16,8 @@ import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.DeliveryKeys;
+import io.quorate.core.redis.transfer.StagingKeys;
 import io.quorate.core.replica.state.OpenTransactions;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.RecordCodecV1;
@@ -294,11 +296,13 @@ public final class Replay implements AutoCloseable {
                 .iterator();
     }
 
-    /** Whether a record has the prefix. Remembers the marker, which precedes the keys of its database. */
+    /** Whether a listing of the prefix has the record. Remembers the marker, which precedes the keys of its database. */
     private boolean select(KeyRecord each) {
         hasMarker |= each.key().equals(markerKey)
                 && Databases.isMarker(markerKey, each.record().value());
-        return each.key().startsWith(prefix);
+        return each.key().startsWith(prefix)
+                && !DeliveryKeys.matches(each.key())
+                && !StagingKeys.isUpload(each.key(), each.record());
     }
 
     /**

@@ -94,8 +94,13 @@ public enum Setting {
             "Seconds of silence after which a worker probes a Redis connection, which it closes after as many again.",
             WORKER,
             CLUSTER),
-    REDELIVER(new ListOf(new IntRange(1, 255), 255), "", "Comma-separated Redis databases, from 1 to 255, in which a popped element is put back if its client may not have received it.", WORKER, CLUSTER),
-SCRIPT_STEPS(
+    REDELIVER(
+            new ListOf(new IntRange(1, 255), 255),
+            "",
+            "Comma-separated Redis databases, from 1 to 255, in which a popped element is put back if its client may not have received it.",
+            WORKER,
+            CLUSTER),
+    SCRIPT_STEPS(
             new IntRange(3_000_000, 999_999_999),
             "500000000",
             "Work after which a Redis script is stopped and rolled back. A step is about one Lua instruction.",
@@ -208,7 +213,8 @@ SCRIPT_STEPS(
     CLIENT_MEMORY(
             new Size(16L << 20, 1L << 40),
             "",
-            "Memory per worker for the requests, open transactions and unsent replies of clients. Default: about a tenth" + " of the heap, and at least 16MiB.",
+            "Memory per worker for the requests, open transactions and unsent replies of clients. Default: about a tenth"
+                    + " of the heap, and at least 16MiB.",
             WORKER,
             CLUSTER),
     LOG_MAX_BYTES(

@@ -1,7 +1,5 @@
 package io.quorate.server.redis;
 
-import java.util.function.UnaryOperator;
-import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
 import io.quorate.core.redis.Arguments;
@@ -19,6 +17,7 @@ import io.quorate.server.redis.command.Prepared;
 import io.quorate.server.redis.command.PubSubCommands;
 import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Dispatches the decoded commands of one connection, independently of the socket.
@@ -60,13 +60,13 @@ final class CommandDispatcher {
     private final ClientState client;
     private final Pipeline pipeline;
     private final Deliveries deliveries;
-private final CommandMeter meter;
+    private final CommandMeter meter;
     private final KeyCalls calls;
     private final Transactions transactions;
     private boolean ended;
 
     CommandDispatcher(ClientState client, Pipeline pipeline, Deliveries deliveries, CommandMeter meter) {
-this.deliveries = deliveries;
+        this.deliveries = deliveries;
         this.cluster = client.cluster();
         this.client = client;
         this.pipeline = pipeline;
@@ -213,28 +213,30 @@ this.deliveries = deliveries;
     }
 
     private void send(Prepared.Keyed keyed, long startNanos, int bytes) throws CommandException {
-CommandSpec<?> spec = keyed.spec();
-Arguments arguments = keyed.arguments();
-boolean blocks = spec.flags().contains(CommandSpec.BLOCKING) && BlockingCommand.of(arguments).isPresent();
-if (deliveries.covers(client.database(), spec.name())) {
-Call pop = calls.call(keyed);
-Deliveries.Delivery delivery = deliveries.begin(client.database());
-UnaryOperator<Reply> track = reply -> delivery.replied(pipeline.limited(reply));
-if (blocks) {
-block(delivery.wrap(pop), track, spec.family(), startNanos, bytes);
-} else {
-Pipeline.Work work = callback -> pipeline.queues().add(delivery.wrap(pop), reply -> callback.accept(track.apply(reply)));
-send(timed(spec, arguments, work), false, spec.family(), startNanos, bytes);
-}
-} else if (blocks) {
-block(calls.call(keyed), UnaryOperator.identity(), spec.family(), startNanos, bytes);
-} else {
-Pipeline.Work work = spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed);
-send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), spec.family(), startNanos, bytes);
-}
-}
+        CommandSpec<?> spec = keyed.spec();
+        Arguments arguments = keyed.arguments();
+        boolean blocks = spec.flags().contains(CommandSpec.BLOCKING)
+                && BlockingCommand.of(arguments).isPresent();
+        if (deliveries.covers(client.database(), spec.name())) {
+            Call pop = calls.call(keyed);
+            Deliveries.Delivery delivery = deliveries.begin(client.database());
+            UnaryOperator<Reply> track = reply -> delivery.replied(pipeline.limited(reply));
+            if (blocks) {
+                block(delivery.wrap(pop), track, spec.family(), startNanos, bytes);
+            } else {
+                Pipeline.Work work = callback ->
+                        pipeline.queues().add(delivery.wrap(pop), reply -> callback.accept(track.apply(reply)));
+                send(timed(spec, arguments, work), false, spec.family(), startNanos, bytes);
+            }
+        } else if (blocks) {
+            block(calls.call(keyed), UnaryOperator.identity(), spec.family(), startNanos, bytes);
+        } else {
+            Pipeline.Work work = spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed);
+            send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), spec.family(), startNanos, bytes);
+        }
+    }
 
-/** Adds a command that may wait. The metrics leave out the time for which it does. */
+    /** Adds a command that may wait. The metrics leave out the time for which it does. */
     private void block(Call call, UnaryOperator<Reply> track, CommandFamily family, long startNanos, int bytes) {
         pipeline.addExclusive(
                 client.protocol(),
@@ -242,7 +244,8 @@ send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), spec.family(), s
                 callback -> client.blocking()
                         .start(
                                 done -> pipeline.queues().block(call, done),
-                                (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback).accept(track.apply(reply))));
+                                (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback)
+                                        .accept(track.apply(reply))));
     }
 
     /** Continues a deferred command, which is still the only one that runs. */

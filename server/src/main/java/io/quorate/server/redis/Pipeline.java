@@ -182,9 +182,11 @@ final class Pipeline {
     }
 
     /** Returns what the client will get for a reply. */
-Reply limited(Reply reply) { return Reply.memoryBytes(reply) > maxReplyBytes ? REPLY_TOO_LARGE : reply; }
+    Reply limited(Reply reply) {
+        return Reply.memoryBytes(reply) > maxReplyBytes ? REPLY_TOO_LARGE : reply;
+    }
 
-private void done(PendingCommand command, Reply reply) {
+    private void done(PendingCommand command, Reply reply) {
         long bytes = Reply.memoryBytes(reply);
         command.reply = bytes > maxReplyBytes ? REPLY_TOO_LARGE : reply;
         command.replyBytes = bytes > maxReplyBytes ? 0 : bytes;

@@ -1,7 +1,5 @@
 package io.quorate.server.redis;
 
-import io.quorate.server.redis.execution.Redelivery;
-import io.quorate.server.redis.execution.Deliveries;
 import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.ClientMemory;
@@ -11,6 +9,8 @@ import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.Deliveries;
+import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.protocol.CommandDecoder;
@@ -58,7 +58,8 @@ final class RedisConnection implements ClientMemory.Holder {
             ScanPositions positions,
 
             CommandPermits permits,
-            CommandMeter meter, Redelivery redelivery) {}
+            CommandMeter meter,
+            Redelivery redelivery) {}
 
     private final Shared shared;
     private final NetSocketInternal socket;
@@ -68,7 +69,7 @@ final class RedisConnection implements ClientMemory.Holder {
     private final Pipeline pipeline;
     private final CommandDispatcher dispatcher;
     private final Deliveries deliveries;
-private final ReplyBuffer out;
+    private final ReplyBuffer out;
     private boolean flushScheduled;
     private boolean isHeld;
     private boolean writing;
@@ -110,10 +111,13 @@ private final ReplyBuffer out;
                 this::canStart,
                 completed -> writeReply(completed, 1));
         this.deliveries = new Deliveries(shared.redelivery());
-this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, shared.meter());
+        this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, shared.meter());
         shared.clients().add(client);
         socket.handler(this::read);
-        socket.exceptionHandler(failure -> { LOG.debug("A Redis connection failed", failure); deliveries.abandon(); });
+        socket.exceptionHandler(failure -> {
+            LOG.debug("A Redis connection failed", failure);
+            deliveries.abandon();
+        });
         socket.closeHandler(_ -> {
             closed();
             whenClosed.run();
@@ -130,7 +134,7 @@ this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, shared.met
             return;
         }
         deliveries.confirm();
-decoder.add(chunk.getBytes());
+        decoder.add(chunk.getBytes());
         needsMemory = true;
         progressed();
         processInput();
@@ -302,7 +306,7 @@ decoder.add(chunk.getBytes());
         }
         updatePermits();
         out.add(completed.reply(), completed.version(), completed.memoryBytes(), receivers);
-deliveries.buffered(completed.reply());
+        deliveries.buffered(completed.reply());
         scheduleFlush();
         memory.update();
     }
@@ -360,9 +364,13 @@ deliveries.buffered(completed.reply());
         writing = true;
         writingBytes = chunk.readableBytes();
         progressed();
-        if (out.isEmpty()) { deliveries.writing(); }
-socket.writeMessage(chunk).onComplete(result -> {
-if (result.succeeded()) { deliveries.written(); }
+        if (out.isEmpty()) {
+            deliveries.writing();
+        }
+        socket.writeMessage(chunk).onComplete(result -> {
+            if (result.succeeded()) {
+                deliveries.written();
+            }
             writing = false;
             writingBytes = 0;
             if (out.firstLargeBytes() > 0) {
@@ -411,7 +419,7 @@ if (result.succeeded()) { deliveries.written(); }
     @Override
     public void abort() {
         deliveries.abandon();
-var _ = socket.channelHandlerContext().close();
+        var _ = socket.channelHandlerContext().close();
     }
 
     /** Closes after the pending replies have been sent. */
@@ -423,8 +431,9 @@ var _ = socket.channelHandlerContext().close();
     private void closed() {
         if (open) {
             open = false;
-            deliveries.confirm(); deliveries.abandon();
-memory.close();
+            deliveries.confirm();
+            deliveries.abandon();
+            memory.close();
             updatePermits();
             shared.clients().remove(client);
             client.blocking().disconnected();

@@ -1,15 +1,15 @@
 package io.quorate.server.redis;
 
-import io.quorate.core.redis.delivery.DeliveryTracker;
-import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.delivery.DeliveryTracker;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.PositionSource;
 import io.quorate.server.redis.command.ScanPositions;
+import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.vertx.core.Context;
@@ -84,7 +84,9 @@ public final class WorkerRedis {
                 delays,
                 new ClientRegistry(),
                 new ScanPositions(System::nanoTime, positions),
-                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays), meter, new Redelivery(service, settings));
+                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
+                meter,
+                new Redelivery(service, settings));
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 
@@ -94,7 +96,7 @@ public final class WorkerRedis {
         context.runOnContext(_ -> {
             NetServer started = vertx.createNetServer(options()).connectHandler(this::connected);
             server = started;
-sweep();
+            sweep();
             started.listen()
                     .onSuccess(_ -> timer = vertx.setPeriodic(
                             AlignedTicks.untilNextMillis(System.nanoTime(), TICK_MILLIS), TICK_MILLIS, _ -> tick()))
@@ -148,16 +150,18 @@ sweep();
     }
 
     private void sweep() {
-if (!closing && !settings.redeliver().isEmpty()) {
-shared.redelivery().poll();
-vertx.setTimer(DeliveryTracker.SWEEP_MILLIS / 4, _ -> sweep());
-}
-}
+        if (!closing && !settings.redeliver().isEmpty()) {
+            shared.redelivery().poll();
+            vertx.setTimer(DeliveryTracker.SWEEP_MILLIS / 4, _ -> sweep());
+        }
+    }
 
-/** The number of pops that this worker has undone. Thread-safe. */
-public long redelivered() { return shared.redelivery().redelivered(); }
+    /** The number of pops that this worker has undone. Thread-safe. */
+    public long redelivered() {
+        return shared.redelivery().redelivered();
+    }
 
-private void tick() {
+    private void tick() {
         long now = System.nanoTime();
         List.copyOf(connections).forEach(each -> each.tick(now));
         settings.shared().subscriptions().checkPermissions();

@@ -1,7 +1,5 @@
 package io.quorate.server.redis;
 
-import io.quorate.server.redis.execution.Redelivery;
-import io.quorate.server.redis.execution.Deliveries;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
@@ -15,6 +13,8 @@ import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.PositionSource;
 import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.execution.Deliveries;
+import io.quorate.server.redis.execution.Redelivery;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.execution.SharedState;
@@ -74,7 +74,9 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 1 << 20,
                 strictMultikey,
                 allowFlush,
-                60, List.of(), memory,
+                60,
+                List.of(),
+                memory,
                 _ -> {},
                 access,
                 _ -> Optional.empty(),
@@ -110,10 +112,11 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 memory,
                 () -> true,
                 answered -> ReplyWriter.write(answered.reply(), answered.version(), out));
-        dispatcher = new CommandDispatcher(client, pipeline, new Deliveries(new Redelivery(cluster, settings)), (family, outcome, nanos) -> {
-            metered.add(family + " " + outcome);
-            lastMeteredNanos = nanos;
-        });
+        dispatcher = new CommandDispatcher(
+                client, pipeline, new Deliveries(new Redelivery(cluster, settings)), (family, outcome, nanos) -> {
+                    metered.add(family + " " + outcome);
+                    lastMeteredNanos = nanos;
+                });
     }
 
     /** Sends a space-separated command and returns the {@link #replies}. */

@@ -94,7 +94,7 @@ public final class TorturedCluster implements AutoCloseable {
                     RunPlan.CONTROLLERS.stream().map(this::advertised).collect(Collectors.joining(",")));
             flags.put(Setting.DISK_RESERVE, Long.toString(DISK_RESERVE_BYTES));
             flags.put(Setting.LOG_MAX_BYTES, "64MiB");
-flags.put(Setting.REDELIVER, Integer.toString(REDELIVERED_DATABASE));
+            flags.put(Setting.REDELIVER, Integer.toString(REDELIVERED_DATABASE));
             flags.put(Setting.REDIS_TIMEOUT, Long.toString(REDIS_TIMEOUT.toSeconds()));
         } else {
             flags.put(Setting.WORKERS, Integer.toString(RunPlan.WORKERS.size()));

@@ -10,6 +10,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.collection.Timeout;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.redis.stream.ReadRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,20 +33,22 @@ public record BlockingCommand(
     private static final long MAX_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
     /** Returns empty if the command does not wait, or if its timeout is invalid. */
-    public static Optional<BlockingCommand> of(Arguments command) {
+    public static Optional<BlockingCommand> of(Arguments sent) {
+        Arguments command = DeliveryCommands.unwrap(sent);
         Optional<CommandSpec<LeaderCommand>> spec = LeaderCommands.find(command)
                 .filter(found -> found.flags().contains(CommandSpec.BLOCKING) && found.acceptsArity(command.count()));
         try {
             if (spec.isEmpty()) {
                 return Optional.empty();
             }
-            return spec.get().family() == CommandFamily.STREAM ? ofRead(command) : ofPop(spec.get(), command);
+            return spec.get().family() == CommandFamily.STREAM ? ofRead(command) : ofPop(spec.get(), command, sent);
         } catch (CommandException invalid) {
             return Optional.empty();
         }
     }
 
-    private static Optional<BlockingCommand> ofPop(CommandSpec<?> spec, Arguments command) throws CommandException {
+    private static Optional<BlockingCommand> ofPop(CommandSpec<?> spec, Arguments command, Arguments sent)
+            throws CommandException {
         List<Bytes> keys = switch (spec.name()) {
             case "BLMOVE", "BRPOPLPUSH" -> List.of(command.at(1));
             default -> spec.keys(command);
@@ -54,7 +57,7 @@ public record BlockingCommand(
         long timeoutMillis = Timeout.millis(command.at(spec.name().endsWith("MPOP") ? 1 : command.count() - 1), 0);
         return keys.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new BlockingCommand(command, keys, type, timeoutMillis, Optional.empty()));
+                : Optional.of(new BlockingCommand(sent, keys, type, timeoutMillis, Optional.empty()));
     }
 
     private static Optional<BlockingCommand> ofRead(Arguments command) throws CommandException {

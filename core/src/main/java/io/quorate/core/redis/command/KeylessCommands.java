@@ -48,8 +48,9 @@ public final class KeylessCommands {
                 throw CommandException.limit("ERR the channel name is longer than " + Limits.MAX_KEY_BYTES + " bytes");
             }
             Errors.checkLength(arguments.at(2), keyspace.context().maxValueBytes());
-            if (arguments.at(2).length() > Limits.MAX_VALUE_BYTES) {
-                throw CommandException.limit("ERR the message is longer than " + Limits.MAX_VALUE_BYTES + " bytes");
+            if (arguments.at(2).length() > Limits.MAX_VALUE_BYTES
+                    && keyspace.budget().isShort()) {
+                keyspace.budget().exceed("the message is longer than " + Limits.MAX_VALUE_BYTES + " bytes");
             }
             return new Reply.Int(keyspace.publish(arguments.at(1), arguments.at(2), isShard));
         };

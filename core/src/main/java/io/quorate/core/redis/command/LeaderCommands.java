@@ -11,6 +11,7 @@ import io.quorate.core.redis.collection.HashCommands;
 import io.quorate.core.redis.collection.ListCommands;
 import io.quorate.core.redis.collection.SetCommands;
 import io.quorate.core.redis.collection.SortedSetCommands;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.redis.stream.StreamCommands;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
@@ -70,7 +71,8 @@ public final class LeaderCommands {
     /** Returns the stored keys that an atomic command watches or declares. */
     public static List<Bytes> storedKeys(AtomicCommand atomicCommand, int database) {
         List<Bytes> keys = new ArrayList<>(atomicCommand.watched().keySet());
-        for (Arguments command : atomicCommand.commands()) {
+        for (Arguments sent : atomicCommand.commands()) {
+            Arguments command = DeliveryCommands.unwrap(sent);
             find(command)
                     .or(() -> TransferCommands.find(command))
                     .ifPresent(spec -> spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key))));

@@ -1,17 +1,17 @@
 package io.quorate.core.redis.delivery;
 
-import io.quorate.core.redis.RedisBatch;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
 import java.util.LinkedHashSet;
@@ -36,7 +36,7 @@ public final class DeliveryCommands {
     static final String SWEEP = "QUORATE.SWEEP";
 
     private static final List<Bytes> HOUSEKEEPING = List.of(Bytes.utf8(CONFIRM), Bytes.utf8(SWEEP));
-private static final int POP_INDEX = 3;
+    private static final int POP_INDEX = 3;
 
     /** A sweep leaves further deliveries to the next one once it has put back this much. */
     private static final long MAX_SWEPT_BYTES = 16 << 20;
@@ -69,12 +69,17 @@ private static final int POP_INDEX = 3;
     }
 
     /** Whether a request is a gateway's own, and so needs no permission. */
-public static boolean isHousekeeping(RedisBatch request) {
-for (AtomicCommand each : request.atomicCommands()) { if (each.isTransaction() || !HOUSEKEEPING.contains(each.commands().getFirst().at(0))) { return false; } }
-return true;
-}
+    public static boolean isHousekeeping(RedisBatch request) {
+        for (AtomicCommand each : request.atomicCommands()) {
+            if (each.isTransaction()
+                    || !HOUSEKEEPING.contains(each.commands().getFirst().at(0))) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-/** Returns the client's command. */
+    /** Returns the client's command. */
     public static Arguments unwrap(Arguments command) {
         return command.keyword(0).equals(POP) ? new Arguments(command.from(POP_INDEX)) : command;
     }

@@ -122,7 +122,10 @@ public final class LongEvaluation implements LongTask {
         Optional<Publication.Predecessor> after =
                 request.after().filter(last -> last.partition() != request.partition());
         for (Publication each : keyspace.publications()) {
-            parts.add(new Change.Publish(new Publication(each.channel(), each.message(), each.isShard(), after)));
+            new Publication(each.channel(), each.message(), each.isShard(), after)
+                    .fragments()
+                    .map(Change.Publish::new)
+                    .forEach(parts::add);
             after = Optional.empty();
         }
     }

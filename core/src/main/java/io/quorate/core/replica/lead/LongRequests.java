@@ -28,6 +28,9 @@ final class LongRequests implements LeaderComponent {
 
     private static final long PROGRESS_NANOS = 250 * Now.NANOS_PER_MILLI;
 
+    /** Less than a gateway waits. Only scripts have a limit of work. */
+    private static final long MAX_EVALUATION_SECONDS = 240;
+
     private record Running(PipelineRequest request, RedisBatchLog log, LongEvaluation task, Supplier<Next> finish) {}
 
     private final LeaderContext leader;
@@ -38,6 +41,7 @@ final class LongRequests implements LeaderComponent {
     private final WriteLimits limits;
     private @Nullable Running running;
     private boolean isWriting;
+    private long startedNanos;
     private long progressNanos;
 
     LongRequests(LeaderContext leader, StagedWrites writes, WriteLimits limits) {
@@ -77,11 +81,14 @@ final class LongRequests implements LeaderComponent {
         Entry start = replica.log().entryAt(replica.log().last().index());
         LongEvaluation task = new LongEvaluation(input, start, context.settings.appendBytes());
         running = new Running(request, log, task, finish);
-        progressNanos = context.nanos();
+        startedNanos = context.nanos();
+        progressNanos = startedNanos;
         context.wakeBy(progressNanos);
         leader.commits().await(start.index(), () -> {
-            replica.flush();
-            replica.store().submit(new Effect.RunTask(replica.partition, task));
+            if (running != null && running.task() == task) {
+                replica.flush();
+                replica.store().submit(new Effect.RunTask(replica.partition, task));
+            }
         });
     }
 
@@ -126,7 +133,14 @@ final class LongRequests implements LeaderComponent {
 
     @Override
     public void tick() {
-        if (running != null) {
+        if (running != null
+                && !isWriting
+                && context.nanos() - startedNanos > MAX_EVALUATION_SECONDS * 1_000 * Now.NANOS_PER_MILLI) {
+            running.log()
+                    .add(Errors.failure("ERR the request ran for more than " + MAX_EVALUATION_SECONDS
+                            + " seconds; nothing was changed"));
+            finish(running);
+        } else if (running != null) {
             if (progressNanos <= context.nanos()) {
                 progressNanos = context.nanos() + PROGRESS_NANOS;
                 lock.reportProgress(running.request().origin);

@@ -133,10 +133,8 @@ class LargeStringsTest {
         partition.maxValueBytes = 2 * MIB;
         assertNumber(2L * MIB, "SETRANGE", "key", 2 * MIB - 1, "x");
         assertThat(partition.call("APPEND", "key", "x")).isEqualTo(Errors.failure(Errors.TOO_LONG));
-        assertThat(partition
-                        .call("PUBLISH", "channel", Bytes.wrap(new byte[MIB + 1]))
-                        .toString())
-                .contains("message is longer");
+        assertThat(partition.call("PUBLISH", "channel", Bytes.wrap(new byte[2 * MIB + 1])))
+                .isInstanceOf(Reply.ErrorReply.class);
     }
 
     @Test

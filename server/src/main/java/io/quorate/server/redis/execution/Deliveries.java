@@ -1,12 +1,13 @@
 package io.quorate.server.redis.execution;
 
-import java.util.Set;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
-import java.util.Objects;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.delivery.DeliveryTracker;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+
 /** Follows the replies to one connection's pops until its client evidently has them. Confined to the event loop. */
 public final class Deliveries {
 
@@ -29,7 +30,8 @@ public final class Deliveries {
         }
 
         public Call wrap(Call pop) {
-            AtomicCommand wrapped = AtomicCommand.of(tracker.wrap(number, pop.atomicCommand().get().commands().getFirst()));
+            AtomicCommand wrapped = AtomicCommand.of(
+                    tracker.wrap(number, pop.atomicCommand().get().commands().getFirst()));
             return new Call(pop.partition(), pop.database(), pop.caller(), pop.kind(), pop.scripts(), () -> wrapped);
         }
 
@@ -90,7 +92,9 @@ public final class Deliveries {
     /** Confirms the written replies, because the client has sent more or the connection has ended in order. */
     public void confirm() {
         if (!open.isEmpty()) {
-            open.stream().filter(each -> each.stage == Stage.WRITTEN).forEach(each -> each.tracker.confirm(each.number));
+            open.stream()
+                    .filter(each -> each.stage == Stage.WRITTEN)
+                    .forEach(each -> each.tracker.confirm(each.number));
             open.removeIf(each -> each.stage == Stage.WRITTEN);
             redelivery.poll();
         }

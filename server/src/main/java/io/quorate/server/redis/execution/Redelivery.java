@@ -1,20 +1,21 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Databases;
+import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.delivery.DeliveryTracker;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
-import java.security.SecureRandom;
-import io.quorate.core.cluster.FeatureLevel;
 import java.util.Optional;
-import io.quorate.core.redis.Databases;
-import java.util.concurrent.TimeUnit;
-import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.RedisBatch;
-import io.quorate.api.Partitioning;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.delivery.DeliveryTracker;
-import io.quorate.core.port.WorkerService;
+
 /** Sends the commands of a worker's {@link DeliveryTracker}s, one for each database in REDELIVER. Confined to the event loop. */
 public final class Redelivery {
 
@@ -26,7 +27,9 @@ public final class Redelivery {
     public Redelivery(WorkerService service, RedisSettings settings) {
         this.service = service;
         this.settings = settings;
-        settings.redeliver().forEach(database -> trackers.put(database, new DeliveryTracker(new SecureRandom().nextLong(), DeliveryTracker.LEASE_SWEEPS)));
+        settings.redeliver()
+                .forEach(database -> trackers.put(
+                        database, new DeliveryTracker(new SecureRandom().nextLong(), DeliveryTracker.LEASE_SWEEPS)));
     }
 
     /** Returns null if pops from the database are final. */
@@ -35,22 +38,36 @@ public final class Redelivery {
     }
 
     private boolean isOn() {
-        return !trackers.isEmpty() && service.level() >= FeatureLevel.V0_4 && service.map().partitions() > 0;
+        return !trackers.isEmpty()
+                && service.level() >= FeatureLevel.V0_4
+                && service.map().partitions() > 0;
     }
 
     /** Sends the sweeps and confirmations that are due. */
     public void poll() {
         if (isOn()) {
-            trackers.forEach((database, tracker) -> tracker.next(nowMillis()).ifPresent(command -> send(database, tracker, command)));
+            trackers.forEach((database, tracker) ->
+                    tracker.next(nowMillis()).ifPresent(command -> send(database, tracker, command)));
         }
     }
 
     private void send(int database, DeliveryTracker tracker, Arguments command) {
         Partitioning partitioning = service.map().partitioning();
-        var request = new RedisBatch(partitioning.of(Databases.prefix(database)), partitioning.partitions(), database, settings.maxValueBytes(), true, List.of(AtomicCommand.of(command)), List.of(), Optional.empty(), Optional.empty());
+        var request = new RedisBatch(
+                partitioning.of(Databases.prefix(database)),
+                partitioning.partitions(),
+                database,
+                settings.maxValueBytes(),
+                true,
+                List.of(AtomicCommand.of(command)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
         service.run(request, settings.commandTimeoutMillis(), outcome -> {
             tracker.ended(outcome, nowMillis());
-            redelivered = trackers.values().stream().mapToLong(DeliveryTracker::redelivered).sum();
+            redelivered = trackers.values().stream()
+                    .mapToLong(DeliveryTracker::redelivered)
+                    .sum();
             poll();
         });
     }

@@ -1,10 +1,10 @@
 package io.quorate.server.redis.execution;
 
-import java.util.List;
 import io.netty.channel.ChannelPipeline;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.redis.ScriptEngine;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,7 +32,8 @@ public record RedisSettings(
         int maxValueBytes,
         boolean strictMultikey,
         boolean allowFlush,
-        int keepAliveSeconds, List<Integer> redeliver,
+        int keepAliveSeconds,
+        List<Integer> redeliver,
         ClientMemory memory,
         Consumer<ChannelPipeline> connectionHook,
         AccessService access,

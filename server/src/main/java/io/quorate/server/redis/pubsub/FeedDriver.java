@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
+import io.quorate.core.watch.MessageAssembler;
 import io.quorate.core.watch.MessageFeed;
 import io.quorate.server.redis.peers.Scheduler;
 import java.util.ArrayDeque;
@@ -23,7 +24,7 @@ final class FeedDriver {
 
     /** Receives the messages. */
     interface Listener {
-        /** Returns the steps that deliver a message. None of them takes long. */
+        /** Returns the steps that deliver a message. None of them takes long. A fragment stands for a message that is too large. */
         Iterator<Runnable> deliver(Publication publication);
 
         boolean hasSubscribers();
@@ -36,6 +37,7 @@ final class FeedDriver {
     private final BiConsumer<FeedRequest, Consumer<FeedOutcome>> leaders;
     private final Scheduler scheduler;
     private final Listener listener;
+    private final MessageAssembler assembler;
     private final Deque<Sync> syncs = new ArrayDeque<>();
     private @Nullable MessageFeed feed;
     private int partitions;
@@ -45,7 +47,12 @@ final class FeedDriver {
     private boolean isRetryScheduled;
     private long lastUsedNanos;
 
-    FeedDriver(BiConsumer<FeedRequest, Consumer<FeedOutcome>> leaders, Scheduler scheduler, Listener listener) {
+    FeedDriver(
+            BiConsumer<FeedRequest, Consumer<FeedOutcome>> leaders,
+            Scheduler scheduler,
+            Listener listener,
+            long maxAssembledBytes) {
+        this.assembler = new MessageAssembler(maxAssembledBytes);
         this.leaders = leaders;
         this.scheduler = scheduler;
         this.listener = listener;
@@ -121,7 +128,10 @@ final class FeedDriver {
                 if (next.isEmpty()) {
                     return true;
                 }
-                steps = listener.deliver(next.get().publication());
+                steps = assembler
+                        .add(next.get().partition(), next.get().publication())
+                        .map(listener::deliver)
+                        .orElse(steps);
             }
             if (steps.hasNext()) {
                 steps.next().run();
@@ -132,6 +142,7 @@ final class FeedDriver {
 
     private void stop() {
         feed = null;
+        assembler.clear();
         synced = 0;
         steps = Collections.emptyIterator();
     }

@@ -78,7 +78,7 @@ public final class Subscriptions {
             long maxTotalUnsentBytes) {
         this.counts = counts;
         this.scheduler = scheduler;
-        this.feed = new FeedDriver(leaders, scheduler, new Delivery());
+        this.feed = new FeedDriver(leaders, scheduler, new Delivery(), maxTotalUnsentBytes);
         this.maxTotalUnsentBytes = maxTotalUnsentBytes;
     }
 
@@ -265,6 +265,13 @@ public final class Subscriptions {
     private void push(Topic topic, Publication publication) {
         Set<Subscriber> ofTopic = byTopic.get(topic);
         if (ofTopic == null) {
+            return;
+        }
+        if (publication.isFragment()) {
+            LOG.warn(
+                    "Disconnecting the subscribers of a message of {} bytes. Raise CLIENT_MEMORY.",
+                    publication.totalBytes());
+            List.copyOf(ofTopic).forEach(subscriber -> disconnect(subscriber, Reason.GAP));
             return;
         }
         Reply type = Reply.bulk(topic.kind().prefix + "message");

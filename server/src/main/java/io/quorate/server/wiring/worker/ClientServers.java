@@ -100,7 +100,10 @@ final class ClientServers {
                 options.settings().number(Setting.MAX_VALUE_BYTES),
                 options.settings().isTrue(Setting.STRICT_MULTIKEY),
                 options.settings().isTrue(Setting.ALLOW_FLUSH),
-                options.settings().number(Setting.REDIS_KEEPALIVE), options.settings().list(Setting.REDELIVER).stream().map(Integer::valueOf).toList(),
+                options.settings().number(Setting.REDIS_KEEPALIVE),
+                options.settings().list(Setting.REDELIVER).stream()
+                        .map(Integer::valueOf)
+                        .toList(),
                 memory,
                 secure::enableRedisTls,
                 access,
@@ -143,7 +146,10 @@ final class ClientServers {
                 redisPort,
                 redis.map(WorkerRedis::connections).orElse(0),
                 redis.map(WorkerRedis::blockedClients).orElse(0),
-                cachedScripts, budgetsExceeded, longRequests, redis.map(WorkerRedis::redelivered).orElse(0L));
+                cachedScripts,
+                budgetsExceeded,
+                longRequests,
+                redis.map(WorkerRedis::redelivered).orElse(0L));
         return stats.with(memory.usage(), http.watches(), ofRedis, pubSub, service.storeStats());
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.core.redis.delivery.DeliveryCommands;
-import io.quorate.server.wiring.StoreStats;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
@@ -27,9 +25,11 @@ import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.wiring.KeyListing;
 import io.quorate.server.wiring.SecureLinks;
+import io.quorate.server.wiring.StoreStats;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -78,9 +78,9 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
         if (request instanceof ClientRequest.Redis(RedisBatch own) && DeliveryCommands.isHousekeeping(own)) {
-loop.request("", request, timeoutMillis, callback);
-} else if (request.isAllowedBy(access.of(caller))) {
-// A sample copies all keys of its command.
+            loop.request("", request, timeoutMillis, callback);
+        } else if (request.isAllowedBy(access.of(caller))) {
+            // A sample copies all keys of its command.
             if (!(request instanceof ClientRequest.Redis(RedisBatch batch))
                     || batch.atomicCommands().getFirst().argumentCount() <= RedisLimits.SMALL_ARGUMENTS) {
                 activity.count(request);

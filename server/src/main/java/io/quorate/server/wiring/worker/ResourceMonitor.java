@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.server.wiring.StoreStats;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SteadyClock;
@@ -10,6 +9,7 @@ import io.quorate.core.replica.state.DiskSpace;
 import io.quorate.core.worker.ReplicaTotals;
 import io.quorate.server.config.Setting;
 import io.quorate.server.log.SegmentInfo;
+import io.quorate.server.wiring.StoreStats;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

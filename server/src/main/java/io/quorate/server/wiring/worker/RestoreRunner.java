@@ -6,7 +6,7 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.collection.CollectionType;
+import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
@@ -131,7 +131,7 @@ final class RestoreRunner {
                 catalog.retryingWithoutLostFiles(() -> install(current, catalog, restorePoint, remaining));
             } else {
                 if (current.restore.stage() == Restore.Stage.CHECKING
-                        && collectionsUnsupportedReason(current).isPresent()) {
+                        && unsupportedReason(current, FeatureLevel.V0_4).isPresent()) {
                     Catalog catalog = new Catalog(archive, Catalog.Check.NONE);
                     catalog.retryingWithoutLostFiles(() -> checkRecords(current, catalog, restorePoint, remaining));
                 }
@@ -144,12 +144,12 @@ final class RestoreRunner {
         loop.post(_ -> report(current));
     }
 
-    private Optional<String> collectionsUnsupportedReason(Stage current) {
-        if (storage == StorageKind.JSON) {
+    private Optional<String> unsupportedReason(Stage current, int level) {
+        if (storage == StorageKind.JSON && level > FeatureLevel.FIRST) {
             return Optional.of("the JSON store cannot hold: restore into a cluster with STORAGE=rocksdb");
         }
-        return current.level < FeatureLevel.V0_3
-                ? Optional.of("need feature level " + FeatureLevel.V0_3 + ": upgrade every node first")
+        return current.level < level
+                ? Optional.of("need feature level " + level + ": upgrade every node first")
                 : Optional.empty();
     }
 
@@ -164,14 +164,17 @@ final class RestoreRunner {
 
     /** Returns the same records, but throws at a collection that this worker must not store. */
     private Iterator<KeyRecord> storable(Stage current, Iterator<KeyRecord> records) {
-        Optional<String> unsupported = collectionsUnsupportedReason(current);
+
         return Stream.generate(() -> records)
                 .takeWhile(Iterator::hasNext)
                 .map(rest -> {
                     KeyRecord next = rest.next();
-                    if (unsupported.isPresent()
-                            && CollectionType.of(next.record().value()).isPresent()) {
-                        throw new BackupException("the backup has Redis collections, which " + unsupported.get());
+                    int level = StoredCollection.levelOf(next.record().value());
+                    Optional<String> unsupported = unsupportedReason(current, level);
+                    if (unsupported.isPresent()) {
+                        throw new BackupException(
+                                "the backup has " + (level == FeatureLevel.V0_4 ? "large values" : "Redis collections")
+                                        + ", which " + unsupported.get());
                     }
                     return next;
                 })

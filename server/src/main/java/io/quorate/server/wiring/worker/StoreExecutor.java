@@ -1,6 +1,5 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.server.wiring.StoreStats;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
@@ -11,6 +10,7 @@ import io.quorate.core.replica.state.Effect;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.wiring.Clock;
 import io.quorate.server.wiring.Scrubber;
+import io.quorate.server.wiring.StoreStats;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

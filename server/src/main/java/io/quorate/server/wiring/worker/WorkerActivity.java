@@ -92,7 +92,9 @@ final class WorkerActivity {
                         redis.blockedClients(),
                         now.pubSub().subscriptions(),
                         redis.cachedScripts(),
-                        Optional.of(now.clients().bytes()), Optional.of(redis.longRequests()), Optional.of(redis.redelivered())),
+                        Optional.of(now.clients().bytes()),
+                        Optional.of(redis.longRequests()),
+                        Optional.of(redis.redelivered())),
                 now.transactions());
     }
 }

@@ -130,8 +130,14 @@ public final class WorkerMeters {
                 "quorate.redis.budget.exceeded",
                 "Scripts, transactions and commands that this worker stopped, as their leader, for exceeding a limit.",
                 current -> current.redis().budgetsExceeded());
-counter("quorate.redis.long.requests", "Requests that this worker ran off its event loop, as their leader, with their partition locked.", current -> current.redis().longRequests());
-counter("quorate.redis.redelivered", "Pops that this worker undid because their replies may not have arrived.", current -> current.redis().redelivered());
+        counter(
+                "quorate.redis.long.requests",
+                "Requests that this worker ran off its event loop, as their leader, with their partition locked.",
+                current -> current.redis().longRequests());
+        counter(
+                "quorate.redis.redelivered",
+                "Pops that this worker undid because their replies may not have arrived.",
+                current -> current.redis().redelivered());
     }
 
     private void bindTransactions() {

@@ -1,11 +1,11 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.server.wiring.StoreStats;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.log.LogStats;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
+import io.quorate.server.wiring.StoreStats;
 
 /**
  * A worker's statistics, sampled on the event loop about once a second and readable from any thread.
@@ -50,7 +50,14 @@ public record WorkerStats(
      * @param port 0 if the worker does not listen for Redis clients
      * @param budgetsExceeded commands, transactions and scripts that were stopped since startup
      */
-    public record Redis(int port, int connections, int blockedClients, int cachedScripts, long budgetsExceeded, long longRequests, long redelivered) {}
+    public record Redis(
+            int port,
+            int connections,
+            int blockedClients,
+            int cachedScripts,
+            long budgetsExceeded,
+            long longRequests,
+            long redelivered) {}
 
     /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
