@@ -209,7 +209,7 @@ class DatabaseBatchesTest extends RedisScenario {
     }
 
     @Test
-    void aUnitThatListsTooMuchChangesNothing() {
+    void aTransactionListsBeyondTheShortBudget() {
         for (String stem : List.of("a", "b")) {
             call(
                     1,
@@ -218,10 +218,9 @@ class DatabaseBatchesTest extends RedisScenario {
                             .collect(Collectors.joining("", "MSET", "")));
         }
         assertThat(call(1, "DBSIZE")).isEqualTo("" + Budget.MAX_KEYS);
-        assertThat(call(1, "SET c 1;DBSIZE")).endsWith("at most 16384 keys; nothing was changed");
+        assertThat(call(1, "SET c 1;DBSIZE")).isEqualTo("[OK 16385]");
         assertThat(call(1, "SET c 1" + ";KEYS c".repeat(Keyspace.MAX_PAGES + 1)))
-                .endsWith("pages of keys; nothing was changed");
-        assertThat(call(1, "GET c")).isEqualTo("nil");
+                .isEqualTo("[OK" + " [c]".repeat(Keyspace.MAX_PAGES + 1) + "]");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.FeatureLevel;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,6 +21,12 @@ class OmittedValuesTest extends RedisScenario {
         if (isEvicted) {
             run("checkpoint w1", "evict w1");
         }
+    }
+
+    /** At this level the short budget is final, so its limits can be observed. */
+    @Override
+    int level() {
+        return FeatureLevel.V0_3;
     }
 
     @ParameterizedTest
