@@ -6,6 +6,7 @@ import io.quorate.core.port.KeyValueStore;
 import io.quorate.server.store.KeyValueStoreContract;
 import io.quorate.server.store.StoreSamples;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -42,17 +43,21 @@ class DatabaseStoreContractTest extends KeyValueStoreContract {
         List<DatabaseStore> all = stores.toList();
         for (int attempt = 1; ; attempt++) {
             all.forEach(Rocks::awaitQuiet);
-            Set<Path> before = files(directory);
             try {
+                Set<Path> before = files(directory);
                 StoreSamples.copy(directory, copy);
                 if (files(directory).equals(before)) {
                     return;
                 }
-            } catch (NoSuchFileException taken) {
-                // The directory changed during the copy; retry.
+            } catch (NoSuchFileException | UncheckedIOException changed) {
+                // Files.walk wraps the exception for a file that is deleted under it.
+                assertThat(changed instanceof UncheckedIOException ? changed.getCause() : changed)
+                        .isInstanceOf(NoSuchFileException.class);
             }
             assertThat(attempt).as("inconsistent copies of %s", directory).isLessThan(MAX_COPIES);
-            StoreSamples.delete(copy);
+            if (Files.exists(copy)) {
+                StoreSamples.delete(copy);
+            }
         }
     }
 
