@@ -18,7 +18,7 @@ ENV PATH=/opt/quorate/bin:/bin \
     QUORATE_IMAGE=1 \
     HOST=0.0.0.0 \
     DATA_DIR=/app/data \
-    QUORATE_JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50"
+    QUORATE_JAVA_OPTS="-XX:MaxRAMPercentage=50"
 
 # BusyBox's TLS does not work with Quorate's. A node that requires TLS answers plaintext with 400, and is alive too.
 HEALTHCHECK --interval=5s --timeout=2s --start-period=20s --retries=3 \

@@ -38,7 +38,7 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Flags for every JVM: RocksDB, zstd and Netty load native code, Netty and Ratis use Unsafe; an AOT
          cache fits only one object header layout, and a mismatch needs no warning. -->
-    <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
+    <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
     <!-- The timestamp of all files in jars and archives, for reproducible builds. -->
     <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
     <!-- Most tests finish before the C2 compiler pays off. -->
@@ -656,7 +656,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${quorate.jvm.flags} ${quorate.test.flags}</argLine>
+          <argLine>${quorate.jvm.flags} -XX:+UseSerialGC ${quorate.test.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -664,7 +664,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${quorate.jvm.flags} ${quorate.test.flags}</argLine>
+          <argLine>${quorate.jvm.flags} -XX:+UseSerialGC ${quorate.test.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

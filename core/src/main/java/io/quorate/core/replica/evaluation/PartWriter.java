@@ -19,7 +19,7 @@ import java.util.List;
 final class PartWriter {
 
     /** Bounds the time for which a replica's event loop applies one part. */
-    private static final int MAX_CHANGES = 4_096;
+    private static final int MAX_CHANGES = 2_048;
 
     private final Entry start;
     private final long maxBytes;

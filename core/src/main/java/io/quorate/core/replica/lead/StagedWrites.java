@@ -35,6 +35,11 @@ final class StagedWrites implements LeaderComponent {
 
     private static final long BACKOFF_NANOS = 2 * Now.NANOS_PER_MILLI;
 
+    /** An entry that takes longer has waited for a disk or a CPU, so a pause of twice the excess follows it. */
+    private static final long UNCONTENDED_NANOS = 15 * Now.NANOS_PER_MILLI;
+
+    private static final long MAX_PAUSE_NANOS = 100 * Now.NANOS_PER_MILLI;
+
     /** The memtable is flushed at the size of this many parts, so that the worker does not run short of memory. */
     private static final int PARTS_PER_FLUSH = 8;
 
@@ -51,7 +56,7 @@ final class StagedWrites implements LeaderComponent {
 
     private LongConsumer onEnd = _ -> {};
     private @Nullable Runnable postponed;
-    private long watchesUntilNanos;
+    private long notBeforeNanos;
 
     StagedWrites(LeaderContext leader, Watches watches) {
         this.leader = leader;
@@ -161,7 +166,8 @@ final class StagedWrites implements LeaderComponent {
         }
         staged = progress;
         openEntry.close();
-        leader.commits().await(openEntry.lastAssignedIndex(), () -> postpone(next, 0));
+        long dueNanos = context.nanos() + UNCONTENDED_NANOS;
+leader.commits().await(openEntry.lastAssignedIndex(), () -> postpone(next, progress.isEmpty() ? 0 : Math.clamp(2 * (context.nanos() - dueNanos), 0, MAX_PAUSE_NANOS)));
     }
 
     private void read(Bytes id, RequestView view, Consumer<Optional<Record>> then) {
@@ -177,8 +183,8 @@ final class StagedWrites implements LeaderComponent {
 
     private void postpone(Runnable step, long nanos) {
         postponed = step;
-        watchesUntilNanos = context.nanos() + Watches.PATIENCE_NANOS;
-        context.wakeBy(context.nanos() + nanos);
+        notBeforeNanos = context.nanos() + nanos;
+context.wakeBy(notBeforeNanos);
     }
 
     @Override
@@ -197,10 +203,10 @@ final class StagedWrites implements LeaderComponent {
         if (flushes > 0 && replica.table().newestUnflushed().isEmpty()) {
             replica.flush();
         }
-        return flushes > 1
+        return flushes > 1 || context.nanos() < notBeforeNanos
                 || context.memoryIsLow()
                 || context.logIsFull()
-                || (context.nanos() < watchesUntilNanos && watches.expectsPolls());
+                || (context.nanos() < notBeforeNanos + Watches.PATIENCE_NANOS && watches.expectsPolls());
     }
 
     @Override

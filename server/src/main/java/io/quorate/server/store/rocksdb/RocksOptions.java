@@ -30,6 +30,9 @@ final class RocksOptions implements AutoCloseable {
     /** Faster than the default level of 3, because compaction limits the sustained write rate. */
     private static final int ZSTD_LEVEL = 1;
 
+    /** A file that is synced only at its end holds up the log's writes for as long as the disk needs for all of it. */
+    private static final long BYTES_PER_SYNC = 512L << 10;
+
     private static final int OPEN_FILES = 256;
     private static final long INFO_LOG_BYTES = 1L << 20;
     private static final int INFO_LOG_FILES = 2;
@@ -70,7 +73,9 @@ final class RocksOptions implements AutoCloseable {
                 .setListeners(List.of(corruptionListener))
                 .setWriteBufferManager(memory.writeBuffers())
                 .setMaxBackgroundJobs(memory.settings().backgroundJobs())
-                .setMaxOpenFiles(OPEN_FILES)
+                .setBytesPerSync(BYTES_PER_SYNC)
+.setStrictBytesPerSync(true)
+.setMaxOpenFiles(OPEN_FILES)
                 .setMaxFileOpeningThreads(1)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
