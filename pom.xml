@@ -696,7 +696,7 @@
       <!-- The quick tier: unit tests without the tag "slow", and integration tests with the tag "quick". -->
       <id>quick-tests</id>
       <properties>
-        <excludedGroups>long,slow</excludedGroups>
+        <excludedGroups>long,slow,alone</excludedGroups>
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
       <build>

@@ -97,6 +97,16 @@
         <!-- Tests that end in IT start processes from the distribution, which the cli module has packaged by then. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <quorate.fork>1${surefire.forkNumber}</quorate.fork>
+            <quorate.dist>${project.basedir}/../cli/target/dist</quorate.dist>
+            <quorate.home>${project.basedir}/../cli/target/dist</quorate.home>
+          </systemPropertyVariables>
+          <environmentVariables>
+            <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
+          </environmentVariables>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -106,14 +116,17 @@
             <configuration>
               <!-- These tests wait more than they compute. -->
               <forkCount>2</forkCount>
-              <systemPropertyVariables>
-                <quorate.fork>1${surefire.forkNumber}</quorate.fork>
-                <quorate.dist>${project.basedir}/../cli/target/dist</quorate.dist>
-                <quorate.home>${project.basedir}/../cli/target/dist</quorate.home>
-              </systemPropertyVariables>
-              <environmentVariables>
-                <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
-              </environmentVariables>
+              <excludedGroups>alone,${excludedGroups}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- These check failure detection, which another test's cluster would starve of CPU. -->
+            <id>alone</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>alone</groups>
             </configuration>
           </execution>
         </executions>

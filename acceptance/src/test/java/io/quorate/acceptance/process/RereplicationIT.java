@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /** Kills the active controller under load, then a worker, which rejoins at the end. */
+@Tag("alone")
 class RereplicationIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

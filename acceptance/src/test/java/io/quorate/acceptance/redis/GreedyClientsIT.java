@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -184,6 +185,7 @@ class GreedyClientsIT {
     }
 
     @Test
+    @Tag("alone")
     void manyExpensiveCommandsAtTheGatewayDeposeNoLeader() {
         String[] patterns = Collections.nCopies(60_000, "*x*y*z").toArray(String[]::new);
         assertThat(concurrently(CONNECTIONS / 2, 0, client -> client.configGet(patterns)))
