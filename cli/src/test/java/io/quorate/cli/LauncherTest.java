@@ -84,17 +84,24 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-@CsvSource({"get, '', true", "worker, '', false", "up, -Xmx2048m, false", "worker, -Xmx256m, true", "get, -XX:+UseZGC, false"})
-void theSerialCollectorIsForSmallHeapsUnlessAnotherIsChosen(String name, String options, boolean isSerial) throws IOException, InterruptedException {
-install(Echo.class);
-executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
+    @CsvSource({
+        "get, '', true",
+        "worker, '', false",
+        "up, -Xmx2048m, false",
+        "worker, -Xmx256m, true",
+        "get, -XX:+UseZGC, false"
+    })
+    void theSerialCollectorIsForSmallHeapsUnlessAnotherIsChosen(String name, String options, boolean isSerial)
+            throws IOException, InterruptedException {
+        install(Echo.class);
+        executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
 
-String command = run(name, Map.of("JAVA_HOME", directory.toString(), "QUORATE_JAVA_OPTS", options));
+        String command = run(name, Map.of("JAVA_HOME", directory.toString(), "QUORATE_JAVA_OPTS", options));
 
-assertThat(command.contains("+UseSerialGC")).as(command).isEqualTo(isSerial);
-}
+        assertThat(command.contains("+UseSerialGC")).as(command).isEqualTo(isSerial);
+    }
 
-/**
+    /**
      * Runs the launcher with one argument.
      *
      * @param argument a printf format, because this JVM's locale may not support non-ASCII characters

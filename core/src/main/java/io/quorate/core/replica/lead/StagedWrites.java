@@ -167,7 +167,14 @@ final class StagedWrites implements LeaderComponent {
         staged = progress;
         openEntry.close();
         long dueNanos = context.nanos() + UNCONTENDED_NANOS;
-leader.commits().await(openEntry.lastAssignedIndex(), () -> postpone(next, progress.isEmpty() ? 0 : Math.clamp(2 * (context.nanos() - dueNanos), 0, MAX_PAUSE_NANOS)));
+        leader.commits()
+                .await(
+                        openEntry.lastAssignedIndex(),
+                        () -> postpone(
+                                next,
+                                progress.isEmpty()
+                                        ? 0
+                                        : Math.clamp(2 * (context.nanos() - dueNanos), 0, MAX_PAUSE_NANOS)));
     }
 
     private void read(Bytes id, RequestView view, Consumer<Optional<Record>> then) {
@@ -184,7 +191,7 @@ leader.commits().await(openEntry.lastAssignedIndex(), () -> postpone(next, progr
     private void postpone(Runnable step, long nanos) {
         postponed = step;
         notBeforeNanos = context.nanos() + nanos;
-context.wakeBy(notBeforeNanos);
+        context.wakeBy(notBeforeNanos);
     }
 
     @Override
@@ -203,7 +210,8 @@ context.wakeBy(notBeforeNanos);
         if (flushes > 0 && replica.table().newestUnflushed().isEmpty()) {
             replica.flush();
         }
-        return flushes > 1 || context.nanos() < notBeforeNanos
+        return flushes > 1
+                || context.nanos() < notBeforeNanos
                 || context.memoryIsLow()
                 || context.logIsFull()
                 || (context.nanos() < notBeforeNanos + Watches.PATIENCE_NANOS && watches.expectsPolls());
