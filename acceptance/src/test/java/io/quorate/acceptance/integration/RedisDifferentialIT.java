@@ -64,23 +64,8 @@ class RedisDifferentialIT {
             """;
 
     /** The commands with which a step is not wrapped in a transaction, because of known differences there. */
-    private static final Set<String> UNWRAPPED = Set.of(
-            "MULTI",
-            "WATCH",
-            "FLUSHDB",
-            "FLUSHALL",
-            "DBSIZE",
-            "KEYS",
-            "SCAN",
-            "SCRIPT",
-            "CLIENT",
-            "OBJECT",
-            "MEMORY",
-            "CONFIG",
-            "COMMAND",
-            "SLOWLOG",
-            "PUBSUB",
-            "ACL");
+    private static final Set<String> UNWRAPPED =
+            Set.of("MULTI", "WATCH", "FLUSHDB", "FLUSHALL", "DBSIZE", "KEYS", "SCAN", "SCRIPT", "CLIENT", "OBJECT");
 
     private static final Pattern READS_TIME = Pattern.compile("(?i)\\b(P?TTL|P?EXPIRETIME)\\b");
     private static final Pattern TIME = Pattern.compile(":\\d{6,18}");
@@ -261,7 +246,8 @@ class RedisDifferentialIT {
                         number % 30 == 5 ? collections.grow() : number % 3 == 0 ? strings.next() : collections.next();
                 if (step.stream()
                         .noneMatch(
-                                command -> UNWRAPPED.contains(command.getFirst().toUpperCase(Locale.ROOT)))) {
+                                command -> UNWRAPPED.contains(command.getFirst().toUpperCase(Locale.ROOT))
+                                        || (command.size() > 1 && command.get(1).equals("nosuch")))) {
                     step = Stream.of(parse("MULTI; INCR home"), step, parse("EXEC"))
                             .flatMap(List::stream)
                             .toList();
