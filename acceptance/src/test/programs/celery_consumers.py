@@ -1,6 +1,6 @@
-"""Arguments: a file, a number of tasks, and Redis URLs.
+"""Arguments: a file, the producer's Redis URL, and those of the workers.
 
-Sends the tasks, and runs a worker for each URL until it is killed. Each task appends its number to the file.
+Each line of input has the first and last number of the tasks to send. Each task appends its number to the file.
 """
 
 import os
@@ -10,7 +10,7 @@ from pathlib import Path
 
 from celery import Celery
 
-app = Celery("celery_consumers", broker=os.environ.get("WORKER_URL") or sys.argv[3])
+app = Celery("celery_consumers", broker=os.environ.get("WORKER_URL") or sys.argv[2])
 # Celery itself restores the tasks that it has prefetched when its connection fails, by default after an hour.
 app.conf.broker_transport_options = {"visibility_timeout": 5}
 
@@ -22,12 +22,10 @@ def note(number):
 
 
 if __name__ == "__main__":
-    for each in range(int(sys.argv[2])):
-        note.delay(each + 1)
     command = [sys.executable, "-m", "celery", "-A", "celery_consumers", "worker", "-P", "solo", "--without-mingle"]
-    workers = [
+    for url in sys.argv[3:]:
         subprocess.Popen(command, cwd=Path(__file__).parent, env=os.environ | {"NOTES": sys.argv[1], "WORKER_URL": url})
-        for url in sys.argv[3:]
-    ]
-    for worker in workers:
-        worker.wait()
+    for line in sys.stdin:
+        first, last = map(int, line.split())
+        for each in range(first, last + 1):
+            note.delay(each)

@@ -1,5 +1,5 @@
-# Arguments: a file, a number of jobs, and Redis URLs. Pushes the jobs, and runs a server for each URL until it is killed.
-# Each job appends its number to the file.
+# Arguments: a file, the producer's Redis URL, and those of the servers. Each line of input has the first and last number
+# of the jobs to push. Each job appends its number to the file.
 require "sidekiq"
 
 class Note
@@ -13,9 +13,7 @@ end
 Sidekiq.logger.level = Logger::FATAL
 
 if $PROGRAM_NAME == __FILE__
-  ENV["NOTES"], jobs, *urls = ARGV
-  ENV["REDIS_URL"] = urls.first
-  Note.perform_bulk((1..jobs.to_i).zip)
+  ENV["NOTES"], ENV["REDIS_URL"], *urls = ARGV
   urls.each { |url| spawn({ "REDIS_URL" => url }, "sidekiq", "-c", "20", "--require", File.expand_path(__FILE__)) }
-  Process.waitall
+  $stdin.each_line { |line| Note.perform_bulk(Range.new(*line.split.map(&:to_i)).zip) }
 end

@@ -5,7 +5,7 @@ require "sidekiq/api"
 
 DIVISOR = ARGV[1].to_i
 
-Sidekiq.redis = { url: ARGV[0], network_timeout: 60 }
+Sidekiq.redis = { url: ARGV[0] }
 
 def timed(name, &call)
   puts "#{name}: #{(Benchmark.realtime(&call) * 1000).round} ms"

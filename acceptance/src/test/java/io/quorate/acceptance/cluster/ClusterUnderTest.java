@@ -70,10 +70,10 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Starts one worker and a controller in one process with the given heap size. */
-    public static ClusterUnderTest withHeap(String name, String heap) {
+    public static ClusterUnderTest withHeap(String name, String heap, String... flags) {
         return start(
                 name,
-                Stream.of("--workers=1", "--replicas=1", "--write-quorum=1"),
+                Stream.concat(Stream.of("--workers=1", "--replicas=1", "--write-quorum=1"), Stream.of(flags)),
                 Map.of("QUORATE_JAVA_OPTS", "-Xmx" + heap));
     }
 

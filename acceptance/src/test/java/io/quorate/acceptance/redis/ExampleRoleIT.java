@@ -29,7 +29,14 @@ class ExampleRoleIT {
     private static final Process UP = Quorate.start(
             OUTPUT,
             Map.of(),
-            List.of("up", "--secure", "--workers=3", "--partitions=4", "--port=" + PORT, "--data=" + DATA));
+            List.of(
+                    "up",
+                    "--secure",
+                    "--workers=3",
+                    "--partitions=4",
+                    "--redeliver=1",
+                    "--port=" + PORT,
+                    "--data=" + DATA));
 
     @BeforeAll
     static void followTheManual() throws IOException {

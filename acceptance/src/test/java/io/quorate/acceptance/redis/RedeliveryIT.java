@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.harness.RedisConnection;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RedeliveryIT {
     private static final int JOBS = Integer.getInteger("quorate.jobs", 3_000);
     private static final int KILLS = Integer.getInteger("quorate.kills", 1);
-    private static final Duration TIMEOUT = Duration.ofSeconds(150 + JOBS / 500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(150);
     private static final ClusterUnderTest CLUSTER = ClusterUnderTest.up(
             "redelivery", "--partitions=4", "--redeliver=" + System.getProperty("quorate.redeliver", "1,2,3"));
 
@@ -63,20 +65,24 @@ class RedeliveryIT {
     void noJobIsLostWhenWorkersAreKilled(String program, int database) throws Exception {
         Path notes = Files.createFile(CLUSTER.directory().resolve(program + ".notes"));
         List<String> workers = List.of("w1", "w2");
-        List<String> arguments = new ArrayList<>(List.of(notes.toAbsolutePath().toString(), Integer.toString(JOBS)));
-        workers.forEach(worker -> arguments.add("redis://127.0.0.1:" + CLUSTER.redisPort(worker) + "/" + database));
+        List<String> arguments = new ArrayList<>(List.of(notes.toAbsolutePath().toString()));
+        List.of("w3", "w1", "w2")
+                .forEach(worker -> arguments.add("redis://127.0.0.1:" + CLUSTER.redisPort(worker) + "/" + database));
         Process consumers = ExternalPrograms.program(program, arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(notes.resolveSibling(program + ".log").toFile())
                 .start();
-        try {
-            for (int kill = 1; kill <= KILLS; kill++) {
-                awaitJobs(notes, JOBS / 2 / KILLS * kill);
+        try (Writer batches = consumers.outputWriter(StandardCharsets.UTF_8)) {
+            int batch = JOBS / KILLS;
+            for (int kill = 0; kill < KILLS; kill++) {
+                batches.append((kill * batch + 1) + " " + (kill + 1) * batch + "\n")
+                        .flush();
+                awaitJobs(notes, kill * batch + batch / 3);
                 CLUSTER.kill(workers.get(kill % 2));
                 CLUSTER.start(workers.get(kill % 2));
                 CLUSTER.awaitHealthy(TIMEOUT);
             }
-            awaitJobs(notes, JOBS);
+            awaitJobs(notes, KILLS * batch);
         } finally {
             consumers.descendants().forEach(ProcessHandle::destroyForcibly);
             consumers.destroyForcibly();
