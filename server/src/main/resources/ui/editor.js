@@ -76,7 +76,7 @@ export function Editor({ name, base, onDone }) {
   const upload = (/** @type {{ target: HTMLInputElement }} */ { target }) => run(async () => {
     const file = target.files?.[0];
     if (file && file.size > MAX_VALUE_BYTES) {
-      throw invalid(`${file.name} has ${byteSize(file.size)}, but the console uploads at most ${byteSize(MAX_VALUE_BYTES)}.`);
+      throw invalid(`${file.name} has ${byteSize(file.size)}, but the console uploads at most ${byteSize(MAX_VALUE_BYTES)}. Use quorate put --file.`);
     } else if (file) {
       const bytes = new Uint8Array(await file.arrayBuffer());
       setDraft({ ...draft, file: { name: file.name, type: file.type || "application/octet-stream", bytes } });

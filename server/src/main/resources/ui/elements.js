@@ -8,6 +8,7 @@ import { PollStatus, usePoll } from "./poll.js";
 import { Value } from "./value.js";
 
 const PAGE_SIZE = 25;
+const CHUNKS_PER_READ = 128;
 const POLL_MILLIS = 2_000;
 
 /** The most fields of a stream entry that are shown. */
@@ -30,6 +31,7 @@ export function Elements({ name }) {
     ${count > 0 && html`<${Tables} page=${page.elements} />`}
     ${page && revision && page.revision !== revision &&
     html`<p class="hint">The collection has changed since the previous page, so elements may be skipped or repeated.</p>`}
+    ${page?.truncated && html`<p class="hint">Elements of more than 1 MiB are cut to their first 4 KiB. <code>quorate get</code> prints them whole.</p>`}
     ${hasPages &&
     html`<nav class="pages" aria-label="Pages of elements">
       <button type="button" disabled=${trail.length === 1} onClick=${() => setTrail(trail.slice(0, -1))}>Previous</button>
@@ -37,6 +39,27 @@ export function Elements({ name }) {
       <button type="button" disabled=${!page?.cursor} onClick=${next}>Next</button>
     </nav>`}
   </div>`;
+}
+
+/**
+ * Reads a string of more than 1 MiB, which is stored in chunks.
+ *
+ * @param {string | { keyBase64: string }} name
+ */
+export async function largeString(name) {
+  let page = await elements(name, undefined, CHUNKS_PER_READ);
+  const { revision, length } = page;
+  const whole = new Uint8Array(length);
+  while (page.revision === revision && page.type === "string") {
+    for (const { offset, bytes, bytesBase64 } of page.elements) {
+      whole.set(bytesOf({ value: bytes, valueBase64: bytesBase64 }), offset);
+    }
+    if (!page.cursor) {
+      return whole;
+    }
+    page = await elements(name, page.cursor, CHUNKS_PER_READ);
+  }
+  throw new Error("The key changed while it was read. Try again.");
 }
 
 /**

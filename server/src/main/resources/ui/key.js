@@ -4,7 +4,7 @@ import { html, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-
 import { nameOf, previewOf, readIfPresent, remove } from "./api.js";
 import { bytesOf } from "./bytes.js";
 import { Editor } from "./editor.js";
-import { Elements } from "./elements.js";
+import { Elements, largeString } from "./elements.js";
 import { Card, Facts, Failure, Results, Text, TimeLeft, useRequest } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
 import { Value } from "./value.js";
@@ -58,6 +58,8 @@ export function KeyPanel({ name, mayWrite, closeHref, onChanged }) {
       </p>` : version !== undefined && html`<p class="confirm">
         ${mayWrite && !version?.collection && html`<button type="button" class="primary" onClick=${() => begin("edit")}>${version ? "Edit" : "Create"}</button>`}
         ${bytes && html`<button type="button" onClick=${() => download(nameOf(name), bytes)}>Download</button>`}
+        ${version?.collection?.type === "string" &&
+        html`<button type="button" disabled=${state.busy} onClick=${() => run(async () => download(nameOf(name), await largeString(name)))}>Download</button>`}
         ${mayWrite && version && html`<button type="button" class="quiet" onClick=${() => begin("delete")}>Delete…</button>`}
       </p>`}`}
     <${Results}>

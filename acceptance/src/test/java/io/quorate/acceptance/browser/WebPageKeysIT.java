@@ -16,12 +16,15 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -241,6 +244,25 @@ class WebPageKeysIT {
             Path file =
                     page.waitForDownload(() -> button(key, "Download").click()).path();
             assertThat(Files.readAllBytes(file)).containsExactly('<', '\r', -2);
+        }
+    }
+
+    @Test
+    void aLargeStringIsDownloadedAndALargeElementIsCut() throws IOException {
+        byte[] content = new byte[3 << 20];
+        new Random(1).nextBytes(content);
+        try (Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), TIMEOUT_MILLIS)) {
+            redis.set("large/string".getBytes(StandardCharsets.UTF_8), content);
+            redis.rpush("large/list", "x".repeat(content.length));
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=large/string")) {
+            Path file = page.waitForDownload(
+                            () -> button(card(page, "Key"), "Download").click())
+                    .path();
+            assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).isEqualTo(-1);
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=large/list")) {
+            assertThat(card(page, "Key")).containsText("cut to their first 4 KiB");
         }
     }
 

@@ -93,7 +93,8 @@ final class BlockedClients {
         BlockingCommand command = BlockingCommand.of(request.command()).orElseThrow();
         long size = request.bytes() + command.keys().size() * KEY_BYTES;
         if (clients.size() >= MAX_CLIENTS || bytes + size > MAX_BYTES) {
-            String detail = "this worker has too many blocked clients, or they wait for too many keys";
+            String detail =
+                    "this worker has too many blocked clients, or they wait for too many keys: use more workers";
             respond(requestId, new RedisOutcome.NotServed(Problem.OVERLOADED, detail));
             return;
         }

@@ -16,9 +16,14 @@ import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.ResponseJson;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import tools.jackson.core.JsonGenerator;
 
 /** Runs the requests for collections and large strings at the key's leader, and turns failures into responses. */
 final class CollectionExecutor {
@@ -64,10 +69,32 @@ final class CollectionExecutor {
                 callback);
     }
 
-    static void requireMemoryForJson(long bytes) {
+    /** Converts to or from JSON, and continues on the event loop. A large value is converted on another thread. */
+    <T> void convert(Exchange exchange, long bytes, Supplier<T> conversion, Consumer<T> next) {
+        if (bytes <= settings.maxJsonBodyBytes()) {
+            next.accept(conversion.get());
+            return;
+        }
         if (bytes > MAX_JSON_BYTES) {
             throw tooLargeForHeap(MAX_JSON_BYTES);
         }
+        reserve(bytes);
+        Vertx.currentContext()
+                .executeBlocking(conversion::get)
+                .onComplete(exchange.<AsyncResult<T>>guarded(converted -> {
+                    inFlightBytes -= bytes;
+                    if (converted.failed()) {
+                        throw converted.cause() instanceof ProblemException problem
+                                ? problem
+                                : new IllegalStateException(converted.cause());
+                    }
+                    next.accept(converted.result());
+                })::accept);
+    }
+
+    /** Responds with a JSON object whose values have about this size. */
+    void respond(Exchange exchange, long bytes, Consumer<JsonGenerator> members) {
+        convert(exchange, bytes, () -> ResponseJson.object(members), body -> exchange.json(200, body));
     }
 
     private static ProblemException tooLargeForHeap(long limit) {

@@ -2,6 +2,7 @@ package io.quorate.server.http.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.json.ElementJson;
@@ -19,6 +20,7 @@ import java.util.List;
 public final class CollectionReads {
     public static final List<String> PARAMETERS = List.of("cursor", "limit");
     private static final int DEFAULT_LIMIT = 1_000;
+    private static final int TRUNCATED_BYTES = 4 << 10;
 
     private CollectionReads() {}
 
@@ -39,19 +41,29 @@ public final class CollectionReads {
                     if (replies.getFirst() instanceof Reply.Null) {
                         throw ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
                     }
-                    respond(exchange, key, TransferCommands.page(replies.getFirst()));
+                    respond(exchange, key, TransferCommands.page(replies.getFirst()), executor);
                 });
     }
 
-    private static void respond(Exchange exchange, Bytes key, TransferCommands.Page page) {
-        CollectionExecutor.requireMemoryForJson(
-                page.elements().stream().mapToLong(Element::bytes).sum());
+    private static Element truncated(Element element) {
+        return new Element(
+                element.kind(),
+                element.parts().stream()
+                        .map(part -> part.length() > Limits.MAX_VALUE_BYTES ? part.slice(0, TRUNCATED_BYTES) : part)
+                        .toList());
+    }
+
+    private static void respond(Exchange exchange, Bytes key, TransferCommands.Page page, CollectionExecutor executor) {
+        boolean isMinimal = KvHandler.MINIMAL.equals(exchange.header("Prefer"));
+        List<Element> elements = isMinimal
+                ? page.elements().stream().map(CollectionReads::truncated).toList()
+                : page.elements();
         exchange.with(HttpHeaders.ETAG, "\"" + page.revision() + '"')
                 .with(KvHeaders.REVISION, page.revision().toString());
         if (page.expiresMillis() != Record.NEVER) {
             exchange.with(KvHeaders.TTL, KvReads.remainingTtl(page.expiresMillis()));
         }
-        exchange.json(200, json -> {
+        executor.respond(exchange, elements.stream().mapToLong(Element::bytes).sum(), json -> {
             ResponseJson.bytes(json, "key", key);
             json.writeStringProperty("type", page.type());
             json.writeNumberProperty("length", page.length());
@@ -59,7 +71,10 @@ public final class CollectionReads {
             if (page.expiresMillis() != Record.NEVER) {
                 json.writeNumberProperty("expiresMillis", page.expiresMillis());
             }
-            json.writeName("elements").writeRawValue(ElementJson.write(page.elements()));
+            json.writeName("elements").writeRawValue(ElementJson.write(elements));
+            if (isMinimal && !elements.equals(page.elements())) {
+                json.writeBooleanProperty("truncated", true);
+            }
             if (page.next() != 0) {
                 json.writeStringProperty("cursor", Long.toString(page.next()));
             }

@@ -29,6 +29,7 @@ import java.io.StringReader;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -70,11 +71,15 @@ final class CollectionWrites {
         boolean hasMore = query.flag("more");
         Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
         Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
+        int maxBytes = executor.maxValueBytes();
         executor.readBody(exchange, ValueForm.JSON, body -> {
-            AtomicCommand write = TransferCommands.write(key, source, target, expected, ttl, elements(body, part));
-            List<AtomicCommand> atomicCommands =
-                    hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
-            executor.run(exchange, key, true, body.length(), atomicCommands, replies -> respond(exchange, replies));
+            Supplier<AtomicCommand> parse =
+                    () -> TransferCommands.write(key, source, target, expected, ttl, elements(body, part, maxBytes));
+            executor.convert(exchange, body.length(), parse, write -> {
+                List<AtomicCommand> atomicCommands =
+                        hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
+                executor.run(exchange, key, true, body.length(), atomicCommands, replies -> respond(exchange, replies));
+            });
         });
     }
 
@@ -112,7 +117,7 @@ final class CollectionWrites {
         return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
     }
 
-    private List<Element> elements(Bytes body, int part) {
+    private List<Element> elements(Bytes body, int part, int max) {
         JsonNode document;
         try {
             String text = body.asUtf8().orElse("");
@@ -129,7 +134,6 @@ final class CollectionWrites {
         }
         List<Element> elements = ElementJson.read(MAPPER.treeToValue(array, Object.class))
                 .orElseThrow(() -> ProblemException.badRequest(USAGE));
-        int max = executor.maxValueBytes();
         // A leader of release 0.3.0 could not even decode the elements of a string.
         if (elements.stream()
                 .anyMatch(element -> element.parts().stream().anyMatch(bytes -> bytes.length() > max)

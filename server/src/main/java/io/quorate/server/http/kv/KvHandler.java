@@ -6,6 +6,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Value;
+import io.quorate.api.ValueForm;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.http.exchange.Exchange;
@@ -66,8 +67,8 @@ public final class KvHandler {
         Query query = exchange.query(PUT_PARAMETERS);
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
         Representations.BodyFormat bodyFormat = Representations.bodyFormat(exchange, query.flag("raw"));
-        executor.readBody(exchange, bodyFormat.form(), body -> {
-            Value value = Representations.value(bodyFormat, body, executor.maxValueBytes());
+        int maxBytes = executor.maxValueBytes();
+        Consumer<Value> store = value -> {
             var put = new Command.Put(
                     key, value, parameters.condition(), parameters.ttl().orElse(Lifetime.FOREVER));
             if (value.bytes().length() > Limits.MAX_VALUE_BYTES) {
@@ -75,7 +76,15 @@ public final class KvHandler {
             } else {
                 write(exchange, parameters.request(put), outcome -> WriteResponses.put(exchange, key, outcome));
             }
-        });
+        };
+        executor.readBody(
+                exchange,
+                bodyFormat.form(),
+                body -> executor.convert(
+                        exchange,
+                        bodyFormat.form() == ValueForm.RAW ? 0 : body.length(),
+                        () -> Representations.value(bodyFormat, body, maxBytes),
+                        store));
     }
 
     private void delete(Exchange exchange) {

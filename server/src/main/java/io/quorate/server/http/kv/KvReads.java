@@ -119,7 +119,7 @@ final class KvReads {
                 : Optional.empty();
     }
 
-    private static void respond(Read read, ReadOutcome outcome) {
+    private void respond(Read read, ReadOutcome outcome) {
         Exchange exchange = read.exchange();
         if (outcome instanceof ReadOutcome.Found(Record record, Served _)
                 && !read.condition().holds(Optional.of(record))) {
@@ -158,7 +158,7 @@ final class KvReads {
     }
 
     /** A response with a trace is always JSON, regardless of the value's form, and never 304. */
-    private static void found(Read read, Record record, Served served) {
+    private void found(Read read, Record record, Served served) {
         Exchange exchange = read.exchange();
         MediaTypes.Preference preference = read.explain().isPresent()
                 ? MediaTypes.Preference.JSON
@@ -171,8 +171,7 @@ final class KvReads {
         } else if (form == ValueForm.RAW) {
             Representations.respondWithBytes(exchange, record.value(), preference);
         } else {
-            CollectionExecutor.requireMemoryForJson(record.value().bytes().length());
-            exchange.json(200, json -> {
+            executor.respond(exchange, record.value().bytes().length(), json -> {
                 Representations.write(json, read.request().key(), record);
                 read.explanation(served).accept(json);
             });
