@@ -37,7 +37,7 @@ import redis.clients.jedis.Jedis;
 @Timeout(180)
 class LargeValuesIT {
 
-    private static final int BYTES = Integer.getInteger("large.bytes", 7 << 20);
+    private static final int BYTES = (64 << 20) / Integer.getInteger("quorate.divisor", 10);
 
     private final ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("large-values", "--partitions", "4");
     private final ContractClient http = new ContractClient(cluster);

@@ -21,7 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Http implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    /** Includes the first TLS handshake of this JVM, which takes seconds on a busy machine. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private final ConnectionSecurity security;
     private final HttpClient client;

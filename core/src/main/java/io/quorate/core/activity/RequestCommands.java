@@ -11,6 +11,9 @@ import java.util.List;
 
 /** The commands on keys in a client request. Scans, watches and feeds have none. A Redis transaction counts as one. */
 final class RequestCommands {
+    /** Copying a million keys for statistics would stall the event loop. */
+    private static final int MAX_KEYS = 256;
+
     private RequestCommands() {}
 
     static int count(ClientRequest request) {
@@ -26,14 +29,14 @@ final class RequestCommands {
         };
     }
 
-    /** Returns the stored keys of one command. */
+    /** Returns the first stored keys of one command. */
     static List<Bytes> keys(ClientRequest request, int index) {
         return switch (request) {
             case ClientRequest.Read(ReadRequest read) -> List.of(read.key());
             case ClientRequest.Write(WriteRequest write) ->
                 List.of(write.commands().get(index).key());
             case ClientRequest.Redis(RedisBatch batch) ->
-                LeaderCommands.storedKeys(batch.atomicCommands().get(index), batch.database());
+                LeaderCommands.storedKeys(batch.atomicCommands().get(index), batch.database(), MAX_KEYS);
             case ClientRequest.Scan _,
                     ClientRequest.Watch _,
                     ClientRequest.Feed _,

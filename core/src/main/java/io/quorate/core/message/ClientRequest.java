@@ -179,7 +179,8 @@ public sealed interface ClientRequest {
         @Override
         public String describe() {
             return request.atomicCommands().stream()
-                    .flatMap(atomicCommand -> LeaderCommands.storedKeys(atomicCommand, request.database()).stream())
+                    .flatMap(atomicCommand ->
+                            LeaderCommands.storedKeys(atomicCommand, request.database(), Budget.MAX_KEYS).stream())
                     .limit(Budget.MAX_KEYS)
                     .map(ClientRequest::text)
                     .collect(Collectors.joining(", ", request.writes() ? "write " : "read ", ""));

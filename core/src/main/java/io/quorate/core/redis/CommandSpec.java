@@ -227,6 +227,9 @@ public record CommandSpec<H>(
         if (movableKeys.isEmpty() && firstKey > 0 && firstKey == lastKey && firstKey < arguments.count()) {
             return List.of(arguments.at(firstKey));
         }
+        if (movableKeys.isEmpty() && firstKey == 1 && lastKey == -1 && step == 1) {
+            return arguments.from(1);
+        }
         List<Bytes> keys = new ArrayList<>();
         int last = lastKey < 0 ? arguments.count() + lastKey : lastKey;
         for (int index = firstKey; firstKey > 0 && index <= last && index < arguments.count(); index += step) {

@@ -70,12 +70,24 @@ public final class LeaderCommands {
 
     /** Returns the stored keys that an atomic command watches or declares. */
     public static List<Bytes> storedKeys(AtomicCommand atomicCommand, int database) {
+        return storedKeys(atomicCommand, database, Integer.MAX_VALUE);
+    }
+
+    /** Returns the watched keys, and further ones up to the limit. */
+    public static List<Bytes> storedKeys(AtomicCommand atomicCommand, int database, int limit) {
         List<Bytes> keys = new ArrayList<>(atomicCommand.watched().keySet());
         for (Arguments sent : atomicCommand.commands()) {
             Arguments command = DeliveryCommands.unwrap(sent);
-            find(command)
+            List<Bytes> named = find(command)
                     .or(() -> TransferCommands.find(command))
-                    .ifPresent(spec -> spec.keys(command).forEach(key -> keys.add(Databases.stored(database, key))));
+                    .map(spec -> spec.keys(command))
+                    .orElse(List.of());
+            for (Bytes key : named) {
+                if (keys.size() >= limit) {
+                    return keys;
+                }
+                keys.add(Databases.stored(database, key));
+            }
         }
         return keys;
     }
