@@ -5,6 +5,8 @@ require "sidekiq/api"
 
 DIVISOR = ARGV[1].to_i
 
+$stdout.sync = true
+
 Sidekiq.redis = { url: ARGV[0] }
 
 def timed(name, &call)

@@ -78,7 +78,7 @@ public final class Quorate {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
-        builder.environment().merge("QUORATE_JAVA_OPTS", SHORT_LIVED, (given, more) -> given + " " + more);
+        builder.environment().merge("QUORATE_JAVA_OPTS", SHORT_LIVED, (given, defaults) -> defaults + " " + given);
         return new ChildProcess(program, builder, output);
     }
 
