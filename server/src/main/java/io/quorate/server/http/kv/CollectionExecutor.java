@@ -20,6 +20,7 @@ import io.quorate.server.http.exchange.ResponseJson;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -79,7 +80,7 @@ final class CollectionExecutor {
             throw tooLargeForHeap(MAX_JSON_BYTES);
         }
         reserve(bytes);
-        Vertx.currentContext()
+        Objects.requireNonNull(Vertx.currentContext())
                 .executeBlocking(conversion::get)
                 .onComplete(exchange.<AsyncResult<T>>guarded(converted -> {
                     inFlightBytes -= bytes;
