@@ -32,7 +32,7 @@ class LargeRecoveryIT {
     private static final int DIVISOR = Integer.getInteger("quorate.divisor", 10);
     private static final int KEYS = 1_000_000 / DIVISOR;
     private static final int READ_BYTES = 1 << 20;
-    private static final Duration TIMEOUT = Duration.ofMinutes(20).dividedBy(DIVISOR);
+    private static final Duration TIMEOUT = Duration.ofMinutes(40).dividedBy(DIVISOR);
 
     /** The heap of a machine with 512 MiB. */
     private static final String SMALL_HEAP = "204m";

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RedeliveryIT {
     private static final int JOBS = Integer.getInteger("quorate.jobs", 3_000);
     private static final int KILLS = Integer.getInteger("quorate.kills", 1);
-    private static final Duration TIMEOUT = Duration.ofSeconds(150);
+
+    /** Celery looks for its own lost tasks only every 100 s. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private static final ClusterUnderTest CLUSTER = ClusterUnderTest.up(
             "redelivery", "--partitions=4", "--redeliver=" + System.getProperty("quorate.redeliver", "1,2,3"));
 
