@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Calls of real libraries that exceed the short budget. {@code -Dquorate.divisor=1} selects the production sizes. Prints
+ * Calls of real libraries that exceed the short budget. {@code -Dquorate.divisor=1} selects the production sizes. Records
  * the duration of each, and the latency of another partition with the same leader.
  */
 @Tag("alone")
@@ -48,7 +50,7 @@ class LargeRequestsIT {
                     .map(line -> DURATION.matcher(line)
                             .replaceAll(call -> "$0; " + probe.summary(Long.parseLong(call.group(1)))))
                     .collect(Collectors.joining("\n"));
-            System.out.println(printed);
+            Files.writeString(Path.of("target", program + ".txt"), printed);
 
             assertThat(calls.waitFor()).as(printed).isZero();
             assertThat(CLUSTER.partitions().path("partitions").findValuesAsString("term"))
