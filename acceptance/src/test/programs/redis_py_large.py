@@ -7,6 +7,8 @@ import time
 import redis
 
 BATCH = 10_000
+# A shorter stream can be trimmed within the short budget.
+MIN_STREAM_ENTRIES = 400_000
 
 client = redis.Redis.from_url(sys.argv[1])
 divisor = int(sys.argv[2])
@@ -20,8 +22,8 @@ def timed(call, *arguments, **options):
     return result
 
 
-def fill(command):
-    for first in range(0, count, BATCH):
+def fill(command, total=count):
+    for first in range(0, total, BATCH):
         client.eval(f"for i = ARGV[1] + 1, ARGV[2] do redis.call({command}) end", 0, first, first + BATCH)
 
 
@@ -32,8 +34,9 @@ def cache():
 
 
 def ranges():
-    fill("'XADD', 'stream', '*', 'field', string.rep('x', 200)")
-    assert timed(client.xtrim, "stream", 10, approximate=False) == count - 10
+    entries = max(count, MIN_STREAM_ENTRIES)
+    fill("'XADD', 'stream', '*', 'field', string.rep('x', 200)", entries)
+    assert timed(client.xtrim, "stream", 10, approximate=False) == entries - 10
     fill("'RPUSH', 'list', string.rep('x', 200)")
     assert timed(client.ltrim, "list", -10, -1) and client.llen("list") == 10
     fill("'ZADD', 'sorted', i, i")
@@ -43,7 +46,12 @@ def ranges():
 
 def values():
     value = random.Random(1).randbytes((64 << 20) // divisor)
-    assert timed(client.set, "string", value) and timed(client.get, "string") == value
+
+    def get_ten_times():
+        """One call is too short for a percentile of the concurrent writes."""
+        return all(client.get("string") == value for _ in range(10))
+
+    assert timed(client.set, "string", value) and timed(get_ten_times)
     assert timed(client.hset, "hash", "field", value) and timed(client.hget, "hash", "field") == value
     assert timed(client.lpush, "jobs", value) and timed(client.brpop, "jobs")[1] == value
     assert timed(client.append, "string", "end") == len(value) + 3
