@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -28,10 +29,18 @@ public final class Bytes implements Comparable<Bytes> {
     private static final long SECOND_SECRET = 0x243F6A8885A308D3L;
 
     private final byte[] array;
+    private final int start;
+    private final int size;
     private int hash;
 
     private Bytes(byte[] array) {
+        this(array, 0, array.length);
+    }
+
+    private Bytes(byte[] array, int start, int size) {
         this.array = array;
+        this.start = start;
+        this.size = size;
     }
 
     /** Returns a copy of the array. */
@@ -49,6 +58,12 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length == 0 ? EMPTY : new Bytes(array);
     }
 
+    /** Wraps {@code length} bytes of the array, starting at {@code offset}. The caller must not modify them afterwards. */
+    public static Bytes wrap(byte[] array, int offset, int length) {
+        Objects.checkFromIndexSize(offset, length, array.length);
+        return length == 0 ? EMPTY : new Bytes(array, offset, length);
+    }
+
     /** Returns the UTF-8 encoding of the text. */
     public static Bytes utf8(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
@@ -56,58 +71,79 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** Returns the number of bytes. */
     public int length() {
-        return array.length;
+        return size;
     }
 
     /** Whether the length is 0. */
     public boolean isEmpty() {
-        return array.length == 0;
+        return size == 0;
     }
 
     /** Returns the byte at a position from 0 to {@code length() - 1}. */
     public byte at(int position) {
-        return array[position];
+        if (position < 0 || position >= size) {
+            throw new ArrayIndexOutOfBoundsException(position);
+        }
+        return array[start + position];
     }
 
     /** Returns a copy as an array. */
     public byte[] toArray() {
-        return array.clone();
+        return Arrays.copyOfRange(array, start, start + size);
     }
 
     /** Returns a read-only view, without copying. */
     public ByteBuffer asBuffer() {
-        return ByteBuffer.wrap(array).asReadOnlyBuffer();
+        return ByteBuffer.wrap(array, start, size).slice().asReadOnlyBuffer();
     }
 
     /** Copies these bytes into {@code target}, starting at {@code offset}. */
     public void copyTo(byte[] target, int offset) {
-        System.arraycopy(array, 0, target, offset, array.length);
+        System.arraycopy(array, start, target, offset, size);
     }
 
     /** Writes these bytes at the buffer's position. */
     public void putTo(ByteBuffer target) {
-        target.put(array);
+        target.put(array, start, size);
     }
 
     /** Updates the digest with these bytes. */
     public void addTo(MessageDigest digest) {
-        digest.update(array);
+        digest.update(array, start, size);
     }
 
     /** Returns a copy of the range from {@code from} (inclusive) to {@code to} (exclusive). */
     public Bytes slice(int from, int to) {
-        return wrap(Arrays.copyOfRange(array, from, to));
+        return wrap(
+                from >= 0 && to <= size
+                        ? Arrays.copyOfRange(array, start + from, start + to)
+                        : Arrays.copyOfRange(toArray(), from, to));
+    }
+
+    /** Like {@link #slice}, but without copying. The result keeps all of these bytes in memory; see {@link #compact}. */
+    public Bytes view(int from, int to) {
+        Objects.checkFromToIndex(from, to, size);
+        return from == to ? EMPTY : new Bytes(array, start + from, to - from);
+    }
+
+    /** Returns equal bytes that keep little else in memory: a copy, if these are a small part of their array. */
+    public Bytes compact() {
+        return array.length - size <= size / 4 ? this : wrap(toArray());
     }
 
     /** Returns the next byte string in sort order: this one with a zero byte appended. */
     public Bytes successor() {
-        return wrap(Arrays.copyOf(array, array.length + 1));
+        return slice(0, size + 1);
     }
 
     /** Whether these bytes start with {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
-        return array.length >= prefix.array.length
-                && Arrays.equals(array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
+        return hasAt(0, prefix);
+    }
+
+    /** Whether {@code part} occurs at this position. */
+    public boolean hasAt(int position, Bytes part) {
+        return position >= 0 && size - position >= part.size && part.equalTo(array, start + position, part.size);
     }
 
     /** Decodes these bytes as UTF-8; empty if they are malformed. */
@@ -115,7 +151,7 @@ public final class Bytes implements Comparable<Bytes> {
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()
-                    .decode(ByteBuffer.wrap(array))
+                    .decode(ByteBuffer.wrap(array, start, size))
                     .toString());
         } catch (CharacterCodingException malformed) {
             return Optional.empty();
@@ -124,18 +160,22 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public int compareTo(Bytes other) {
-        return Arrays.compareUnsigned(array, other.array);
+        return Arrays.compareUnsigned(array, start, start + size, other.array, other.start, other.start + other.size);
     }
 
     @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof Bytes bytes && Arrays.equals(array, bytes.array));
+        return this == other || (other instanceof Bytes bytes && equalTo(bytes.array, bytes.start, bytes.size));
     }
 
     @Override
     public int hashCode() {
         if (hash == 0) {
-            hash = Arrays.hashCode(array);
+            int sum = 1;
+            for (int position = start; position < start + size; position++) {
+                sum = 31 * sum + array[position];
+            }
+            hash = sum;
         }
         return hash;
     }
@@ -147,13 +187,13 @@ public final class Bytes implements Comparable<Bytes> {
      * href="https://github.com/wangyi-fudan/wyhash">wyhash</a>, but the values differ from those of wyhash.
      */
     public long hash(long seed) {
-        long hash = fold(seed ^ FIRST_SECRET, array.length ^ SECOND_SECRET);
-        int position = 0;
-        for (; position <= array.length - Long.BYTES; position += Long.BYTES) {
+        long hash = fold(seed ^ FIRST_SECRET, size ^ SECOND_SECRET);
+        int position = start;
+        for (; position <= start + size - Long.BYTES; position += Long.BYTES) {
             hash = fold(hash ^ (long) LONG.get(array, position), seed ^ SECOND_SECRET);
         }
         long rest = 0;
-        for (; position < array.length; position++) {
+        for (; position < start + size; position++) {
             rest = rest << Byte.SIZE | (array[position] & 0xFF);
         }
         return fold(hash ^ rest, seed ^ FIRST_SECRET);
@@ -166,15 +206,15 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** Whether these bytes equal the {@code length} bytes of the array that start at {@code offset}. */
     public boolean equalTo(byte[] other, int offset, int length) {
-        return Arrays.equals(array, 0, array.length, other, offset, offset + length);
+        return Arrays.equals(array, start, start + size, other, offset, offset + length);
     }
 
     /** Returns the text if it is short, printable UTF-8, and otherwise the first 64 bytes in hexadecimal. */
     @Override
     public String toString() {
-        int shown = Math.min(array.length, 64);
-        String tail = shown < array.length ? "…(" + array.length + " bytes)" : "";
-        return asUtf8().filter(text -> array.length <= 64 && text.chars().noneMatch(Character::isISOControl))
-                .orElseGet(() -> "0x" + HexFormat.of().formatHex(array, 0, shown) + tail);
+        int shown = Math.min(size, 64);
+        String tail = shown < size ? "…(" + size + " bytes)" : "";
+        return asUtf8().filter(text -> size <= 64 && text.chars().noneMatch(Character::isISOControl))
+                .orElseGet(() -> "0x" + HexFormat.of().formatHex(array, start, start + shown) + tail);
     }
 }

@@ -78,7 +78,7 @@ public final class Partitioning {
             return key;
         }
         int close = indexOf(key, '}', open + 1);
-        return close > open + 1 ? key.slice(open + 1, close) : key;
+        return close > open + 1 ? key.view(open + 1, close) : key;
     }
 
     private static int indexOf(Bytes key, char character, int from) {

@@ -15,12 +15,14 @@ public final class Permissions {
 
     private final List<Bytes> canRead;
     private final List<Bytes> canWrite;
+    private final boolean writesAll;
     private final boolean monitor;
     private final boolean admin;
 
     Permissions(List<Grant> grants) {
         this.canRead = prefixes(grants, Kind.READ);
         this.canWrite = prefixes(grants, Kind.WRITE);
+        this.writesAll = canWrite.contains(Bytes.EMPTY);
         this.monitor = !prefixes(grants, Kind.MONITOR).isEmpty();
         this.admin = !prefixes(grants, Kind.ADMIN).isEmpty();
     }
@@ -43,7 +45,7 @@ public final class Permissions {
 
     /** Whether all keys with this prefix may be written. */
     public boolean canWrite(Bytes prefix) {
-        return matchesAny(prefix, canWrite);
+        return writesAll || matchesAny(prefix, canWrite);
     }
 
     /** Whether every command of the request is allowed. */

@@ -1,26 +1,60 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
-/** The arguments of a command, like {@code argv} in Redis; index 0 is the command name. */
-public record Arguments(List<Bytes> argv) {
+/**
+ * The arguments of a command, like {@code argv} in Redis; index 0 is the command name.
+ *
+ * @param size see {@link #bytes}
+ */
+public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
     private static final int MAX_NUMBER_BYTES = 20;
+
+    public Arguments(List<Bytes> argv) {
+        this(argv, sizeOf(argv));
+    }
 
     public int count() {
         return argv.size();
     }
 
-    /** The size of the arguments and of their lengths. */
-    long bytes() {
+    private static int sizeOf(List<Bytes> argv) {
         long sum = 0;
-        for (Bytes argument : argv) {
-            sum += argument.length() + Integer.BYTES;
+        for (int index = 0; index < argv.size(); index++) {
+            sum += argv.get(index).length() + Integer.BYTES;
         }
-        return sum;
+        return Math.clamp(sum, 0, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public long bytes() {
+        return size;
+    }
+
+    @Override
+    public long argumentCount() {
+        return count();
+    }
+
+    @Override
+    public List<Arguments> commands() {
+        return List.of(this);
+    }
+
+    @Override
+    public Map<Bytes, Revision> watched() {
+        return Map.of();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return size + (count() + 1L) * Reply.ELEMENT_BYTES;
     }
 
     public Bytes at(int index) {

@@ -4,46 +4,50 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
 
-/**
- * What runs atomically and has one reply: a command, which may be a script, or a transaction.
- *
- * @param commands exactly one, unless this is a transaction. A script is always called by its SHA-1
- * @param watched the revisions that a transaction requires, by stored key
- * @param bytes the size of the arguments
- * @param argumentCount their number in all commands
- */
-public record AtomicCommand(
-        List<Arguments> commands, boolean isTransaction, Map<Bytes, Revision> watched, long bytes, long argumentCount) {
+/** What runs atomically and has one reply: a command, which may call a script by its SHA-1, or a transaction. */
+public sealed interface AtomicCommand permits Arguments, AtomicCommand.Multi {
 
-    /** Takes the place of an atomic command that must not run after all. */
-    public static final AtomicCommand EMPTY = new AtomicCommand(List.of(), true, Map.of());
+    /** The commands between MULTI and EXEC. */
+    record Multi(List<Arguments> commands, Map<Bytes, Revision> watched, long bytes, long argumentCount)
+            implements AtomicCommand {
+        /** Takes the place of an atomic command that must not run after all. */
+        public static final Multi EMPTY = new Multi(List.of(), Map.of(), 0, 0);
 
-    public AtomicCommand(List<Arguments> commands, boolean isTransaction, Map<Bytes, Revision> watched) {
-        this(commands, isTransaction, watched, sum(commands, Arguments::bytes), sum(commands, Arguments::count));
-    }
-
-    public static AtomicCommand of(Arguments command) {
-        return new AtomicCommand(List.of(command), false, Map.of());
-    }
-
-    /** Estimates the heap memory that it takes. */
-    public long memoryBytes() {
-        long sum = bytes + (argumentCount + commands.size()) * Reply.ELEMENT_BYTES;
-        if (isTransaction) {
+        @Override
+        public long memoryBytes() {
+            long sum = bytes + (argumentCount + commands.size()) * Reply.ELEMENT_BYTES;
             for (Bytes key : watched.keySet()) {
                 sum += key.length() + 2L * Reply.ELEMENT_BYTES;
             }
+            return sum;
         }
-        return sum;
     }
 
-    private static long sum(List<Arguments> commands, ToLongFunction<Arguments> measure) {
-        long sum = 0;
-        for (Arguments command : commands) {
-            sum += measure.applyAsLong(command);
-        }
-        return sum;
+    static AtomicCommand transaction(List<Arguments> commands, Map<Bytes, Revision> watched) {
+        return new Multi(
+                commands,
+                watched,
+                commands.stream().mapToLong(Arguments::bytes).sum(),
+                commands.stream().mapToLong(Arguments::count).sum());
     }
+
+    default boolean isTransaction() {
+        return this instanceof Multi;
+    }
+
+    /** Exactly one, unless this is a transaction. */
+    List<Arguments> commands();
+
+    /** The revisions that a transaction requires, by stored key. */
+    Map<Bytes, Revision> watched();
+
+    /** The size of the arguments and of their lengths. */
+    long bytes();
+
+    /** The number of arguments in all commands. */
+    long argumentCount();
+
+    /** Estimates the heap memory that it takes. */
+    long memoryBytes();
 }

@@ -77,6 +77,15 @@ public final class Budget {
         this.maxWork = allowance.maxWork();
     }
 
+    void reset() {
+        spareBytes = 0;
+        work = 0;
+        readBytes = 0;
+        fields = 0;
+        exceeded = null;
+        isSpent = false;
+    }
+
     public boolean isShort() {
         return allowance == null;
     }

@@ -222,9 +222,14 @@ public record CommandSpec<H>(
         return flags.contains(WRITE) || flags.contains(MAY_REPLICATE);
     }
 
+    /** Whether the command declares exactly the key at {@link #firstKey}. */
+    public boolean hasOneKey(Arguments arguments) {
+        return movableKeys.isEmpty() && firstKey > 0 && firstKey == lastKey && firstKey < arguments.count();
+    }
+
     /** Returns the keys that the command declares. */
     public List<Bytes> keys(Arguments arguments) {
-        if (movableKeys.isEmpty() && firstKey > 0 && firstKey == lastKey && firstKey < arguments.count()) {
+        if (hasOneKey(arguments)) {
             return List.of(arguments.at(firstKey));
         }
         if (movableKeys.isEmpty() && firstKey == 1 && lastKey == -1 && step == 1) {
@@ -247,6 +252,9 @@ public record CommandSpec<H>(
         if (family == CommandFamily.PUBSUB && flags.contains(MAY_REPLICATE)) {
             return permissions.canWrite(arguments.at(1));
         }
+        if (permissions.canWrite(Databases.prefix(database))) {
+            return true;
+        }
         boolean writes = flags.contains(WRITE);
         for (Bytes key : keys(arguments)) {
             Bytes stored = Databases.stored(database, key);
@@ -260,17 +268,25 @@ public record CommandSpec<H>(
 
     /** Rejects keys that cannot be stored. The prefix of the database counts toward the length. */
     public void checkKeys(Arguments arguments, int database) throws CommandException {
+        if (hasOneKey(arguments)) {
+            checkKey(arguments.at(firstKey), database);
+        } else {
+            for (Bytes key : keys(arguments)) {
+                checkKey(key, database);
+            }
+        }
+    }
+
+    private static void checkKey(Bytes key, int database) throws CommandException {
         int max = Limits.MAX_KEY_BYTES - Databases.prefix(database).length();
-        for (Bytes key : keys(arguments)) {
-            if (key.isEmpty()) {
-                throw CommandException.limit("ERR a key has at least one byte here");
-            }
-            if (database > 0 && DeliveryKeys.isReserved(key)) {
-                throw CommandException.limit("ERR the key is reserved for redelivery");
-            }
-            if (key.length() > max) {
-                throw CommandException.limit("ERR the key is longer than " + max + " bytes");
-            }
+        if (key.isEmpty()) {
+            throw CommandException.limit("ERR a key has at least one byte here");
+        }
+        if (database > 0 && DeliveryKeys.isReserved(key)) {
+            throw CommandException.limit("ERR the key is reserved for redelivery");
+        }
+        if (key.length() > max) {
+            throw CommandException.limit("ERR the key is longer than " + max + " bytes");
         }
     }
 }

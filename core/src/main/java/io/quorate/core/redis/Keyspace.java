@@ -11,7 +11,6 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -54,11 +53,17 @@ public final class Keyspace {
     /** The heap memory of an opened collection, without its roots. */
     private static final int OPEN_HEAP_BYTES = 1_024;
 
-    private final Context context;
-    private final PartitionView partition;
-    private final PageOverlay collectionPages;
+    /** Up to this many used keys are searched one by one. */
+    private static final int MAX_UNINDEXED_KEYS = 4;
+
+    private static final PartitionView NO_PARTITION = _ -> Optional.empty();
+
+    private Context context;
+    private PartitionView partition;
+    private PageOverlay collectionPages;
     private final Budget budget;
-    private final Map<Bytes, UsedKey> usedKeys = new LinkedHashMap<>();
+    private final List<UsedKey> usedKeys = new ArrayList<>();
+    private @Nullable Map<Bytes, UsedKey> usedByKey;
     private final List<Publication> publications = new ArrayList<>();
 
     /** The stored keys that have been given a value; null until keys are listed. */
@@ -80,7 +85,42 @@ public final class Keyspace {
         this.budget = budget;
         this.context = context;
         this.partition = partition;
-        this.collectionPages = new PageOverlay(partition, budget);
+        this.collectionPages = new PageOverlay(this::storedPage, budget);
+    }
+
+    /** Creates a keyspace for one atomic command after another, each between {@link #begin} and {@link #end}. */
+    public Keyspace() {
+        this(new Context(0, 0, 0, KeyspaceEvents.NONE, RedisEnvironment.NONE), NO_PARTITION);
+    }
+
+    private Optional<Bytes> storedPage(Bytes pageKey) {
+        return partition.collectionPage(pageKey);
+    }
+
+    public void begin(Context newContext, PartitionView newPartition) {
+        if (!partition.equals(NO_PARTITION)) {
+            throw new IllegalStateException("the previous atomic command has not ended");
+        }
+        context = newContext;
+        partition = newPartition;
+    }
+
+    /** Forgets everything that the atomic command has read or changed. */
+    public void end() {
+        partition = NO_PARTITION;
+        collectionPages = collectionPages.isUnused() ? collectionPages : new PageOverlay(this::storedPage, budget);
+        budget.reset();
+        usedKeys.clear();
+        usedByKey = null;
+        publications.clear();
+        writtenKeys = null;
+        cleared = KeyRanges.NONE;
+        listedPages = 0;
+        listedKeys = 0;
+        droppedIds.clear();
+        hasRevealedRevision = false;
+        changedBytes = 0;
+        touchedBytes = 0;
     }
 
     public Context context() {
@@ -269,7 +309,7 @@ public final class Keyspace {
         }
         budget.charge(keys.size());
         keys.removeIf(key -> {
-            UsedKey used = usedKeys.get(key);
+            UsedKey used = find(key);
             return used != null && used.isChanged && used.value == null;
         });
         listedKeys += keys.size();
@@ -284,7 +324,7 @@ public final class Keyspace {
 
     private NavigableSet<Bytes> writtenKeys() {
         if (writtenKeys == null) {
-            writtenKeys = usedKeys.values().stream()
+            writtenKeys = usedKeys.stream()
                     .filter(used -> used.isChanged && used.value != null)
                     .map(UsedKey::storedKey)
                     .collect(Collectors.toCollection(TreeSet::new));
@@ -349,13 +389,17 @@ public final class Keyspace {
 
     /** Publishes a message when the atomic command commits; returns the number of subscriptions that it will reach. */
     public long publish(Bytes channel, Bytes message, boolean isShard) {
-        add(new Publication(channel, message, isShard, Optional.empty()));
+        add(new Publication(channel.compact(), message.compact(), isShard, Optional.empty()));
         return context.environment().subscribers(channel, isShard);
     }
 
     /** Publishes a keyspace notification, if its type is enabled. */
     public void notifyKeyspaceEvent(char type, String event, Bytes key) {
-        context.events().messages(type, event, context.database(), key).forEach(this::add);
+        if (context.events().has(type)) {
+            context.events()
+                    .messages(type, event, context.database(), key.compact())
+                    .forEach(this::add);
+        }
     }
 
     /**
@@ -370,7 +414,7 @@ public final class Keyspace {
         }
         int others = publications.size();
         long bytes = 0;
-        for (UsedKey used : usedKeys.values()) {
+        for (UsedKey used : usedKeys) {
             if (used.isChanged()
                     && !used.existed
                     && (budget.isShort() ? bytes <= Budget.MAX_READ_BYTES : budget.charge(0))) {
@@ -390,8 +434,8 @@ public final class Keyspace {
      *     partition has no pages
      */
     public void releasePages(Function<Bytes, Optional<Value>> replaced) {
-        Set<Bytes> owned = new LinkedHashSet<>();
-        for (UsedKey used : usedKeys.values()) {
+
+        for (UsedKey used : usedKeys) {
             if (used.isChanged() && budget.charge(0)) {
                 Bytes id = used.replacedId;
                 if (id == null) {
@@ -403,13 +447,18 @@ public final class Keyspace {
                     budget.retain(UsedKey.HEAP_BYTES);
                     droppedIds.add(id);
                 }
-                if (used.value != null && used.changesCollection()) {
+            }
+        }
+        if (!droppedIds.isEmpty() || collectionPages.changes() > 0) {
+            Set<Bytes> owned = new LinkedHashSet<>();
+            for (UsedKey used : usedKeys) {
+                if (used.isChanged && used.value != null && used.changesCollection()) {
                     owned.add(StoredCollection.idOf(used.value));
                 }
             }
+            droppedIds.removeIf(owned::contains);
+            collectionPages.retain(owned);
         }
-        droppedIds.removeIf(owned::contains);
-        collectionPages.retain(owned);
     }
 
     /** The IDs of the pages that the atomic command drops; see {@link #releasePages}. */
@@ -429,13 +478,13 @@ public final class Keyspace {
     }
 
     /** The keys that the atomic command has used, in the order of first use. */
-    public Collection<UsedKey> usedKeys() {
-        return usedKeys.values();
+    public List<UsedKey> usedKeys() {
+        return usedKeys;
     }
 
     /** Whether the atomic command does more than delete keys and publish messages. */
     public boolean storesValues() {
-        return usedKeys.values().stream().anyMatch(used -> used.isChanged && used.value != null);
+        return usedKeys.stream().anyMatch(used -> used.isChanged && used.value != null);
     }
 
     public List<Publication> publications() {
@@ -469,13 +518,37 @@ public final class Keyspace {
         return used.isChanged ? used : read(used);
     }
 
+    private @Nullable UsedKey find(Bytes storedKey) {
+        if (usedByKey != null) {
+            return usedByKey.get(storedKey);
+        }
+        for (int index = 0; index < usedKeys.size(); index++) {
+            if (usedKeys.get(index).storedKey.equals(storedKey)) {
+                return usedKeys.get(index);
+            }
+        }
+        return null;
+    }
+
+    private void remember(UsedKey used) {
+        usedKeys.add(used);
+        if (usedByKey != null) {
+            usedByKey.put(used.storedKey, used);
+        } else if (usedKeys.size() > MAX_UNINDEXED_KEYS) {
+            usedByKey = new LinkedHashMap<>();
+            for (UsedKey each : usedKeys) {
+                usedByKey.put(each.storedKey, each);
+            }
+        }
+    }
+
     private UsedKey use(Bytes storedKey) {
-        UsedKey used = usedKeys.get(storedKey);
+        UsedKey used = find(storedKey);
         if (used == null) {
             used = new UsedKey(storedKey);
             // A command may go on to its last argument, but a stopped long request must not grow.
             if (budget.isShort() || budget.retain(UsedKey.HEAP_BYTES + (long) storedKey.length())) {
-                usedKeys.put(storedKey, used);
+                remember(used);
             }
         }
         if (budget.isShort() && usedKeys.size() > Budget.MAX_KEYS) {

@@ -52,17 +52,17 @@ public record KeyspaceEvents(String flags, long version) {
 
     /** Returns the atomic command that offers this value to a leader. */
     public AtomicCommand toAtomicCommand() {
-        return AtomicCommand.of(new Arguments(List.of(COMMAND, Bytes.utf8(flags), Bytes.utf8(Long.toString(version)))));
+        return new Arguments(List.of(COMMAND, Bytes.utf8(flags), Bytes.utf8(Long.toString(version))));
     }
 
     /** Returns the value that an atomic command offers, if it was made by {@link #toAtomicCommand}. */
     public static Optional<KeyspaceEvents> offeredBy(AtomicCommand atomicCommand) {
-        if (atomicCommand.isTransaction()
-                || atomicCommand.commands().getFirst().count() != 3
-                || !atomicCommand.commands().getFirst().at(0).equals(COMMAND)) {
+        if (!(atomicCommand instanceof Arguments command)
+                || command.count() != 3
+                || !command.at(0).equals(COMMAND)) {
             return Optional.empty();
         }
-        Arguments command = atomicCommand.commands().getFirst();
+
         return Arguments.number(command.at(2))
                 .map(version -> new KeyspaceEvents(command.at(1).toString(), version));
     }

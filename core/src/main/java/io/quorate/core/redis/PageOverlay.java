@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,7 @@ public final class PageOverlay implements PageSource, PageSink {
 
     private record Written(Bytes id, Bytes content) {}
 
-    private final PartitionView partition;
+    private final Function<Bytes, Optional<Bytes>> storedPages;
     private final Budget budget;
     private final Map<Bytes, Written> written = new LinkedHashMap<>();
 
@@ -71,9 +72,14 @@ public final class PageOverlay implements PageSource, PageSink {
     private long largeCopiedBytes;
     private boolean hasMissed;
 
-    PageOverlay(PartitionView partition, Budget budget) {
-        this.partition = partition;
+    PageOverlay(Function<Bytes, Optional<Bytes>> storedPages, Budget budget) {
+        this.storedPages = storedPages;
         this.budget = budget;
+    }
+
+    /** Whether it is still as good as new. */
+    boolean isUnused() {
+        return !hasMissed && touchedBytes + changedBytes + newBytes + copiedBytes == 0;
     }
 
     @Override
@@ -81,7 +87,7 @@ public final class PageOverlay implements PageSource, PageSink {
         Written changed = written.get(pageKey);
         Bytes content = changed == null ? cached.get(pageKey) : changed.content();
         if (content == null && budget.charge(0)) {
-            Optional<Bytes> stored = partition.collectionPage(pageKey);
+            Optional<Bytes> stored = storedPages.apply(pageKey);
             hasMissed |= stored.isEmpty();
             if (stored.isPresent()) {
                 content = stored.get();

@@ -27,9 +27,9 @@ public interface RedisEnvironment {
 
     /** Whether the size of an atomic command shows that it should not be tried on the event loop. */
     default boolean isLarge(AtomicCommand atomicCommand) {
-        return atomicCommand.commands().size() > Budget.MAX_KEYS
-                || (!atomicCommand.isTransaction()
-                        && atomicCommand.commands().getFirst().count() > 2 * Budget.MAX_KEYS)
+        return (atomicCommand.isTransaction()
+                        ? atomicCommand.commands().size() > Budget.MAX_KEYS
+                        : atomicCommand.argumentCount() > 2 * Budget.MAX_KEYS)
                 || atomicCommand.bytes() > Budget.MAX_CHANGED_BYTES;
     }
 

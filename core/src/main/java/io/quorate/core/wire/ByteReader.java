@@ -17,22 +17,27 @@ import org.jspecify.annotations.Nullable;
  * the remaining input before anything is allocated. Not thread-safe.
  */
 public final class ByteReader {
-    private static final int UUID_BYTES = 16;
+    /** A {@linkplain #shared shared} string keeps at most this many other bytes in memory, or as many as it has. */
+    private static final int MAX_PINNED_BYTES = 16 << 10;
+
     private static final char REPLACEMENT = '\uFFFD';
 
-    private ByteBuffer buffer;
+    private Bytes input;
+    private int position;
     private @Nullable Supplier<Bytes> fragments;
 
-    /** An upper bound of the bytes in the fragments that follow the buffer. */
+    /** An upper bound of the bytes in the fragments that follow the input. */
     private long laterBytes;
 
     public ByteReader(Bytes bytes) {
-        this.buffer = bytes.asBuffer();
+        this.input = bytes;
     }
 
-    /** Reads from the buffer's position to its limit without moving that position. */
+    /** Reads a copy of the bytes from the buffer's position to its limit without moving that position. */
     public ByteReader(ByteBuffer buffer) {
-        this.buffer = buffer.slice();
+        byte[] copy = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), copy);
+        this.input = Bytes.wrap(copy);
     }
 
     /** Reads the fragments of a {@link ByteWriter}, which have at most this size together. */
@@ -44,7 +49,7 @@ public final class ByteReader {
 
     public int u8() {
         require(1);
-        return buffer.get() & 0xFF;
+        return input.at(position++) & 0xFF;
     }
 
     public boolean flag() {
@@ -57,12 +62,12 @@ public final class ByteReader {
 
     public int fixed32() {
         require(Integer.BYTES);
-        return buffer.getInt();
+        return u8() << 24 | u8() << 16 | u8() << 8 | u8();
     }
 
     public long fixed64() {
         require(Long.BYTES);
-        return buffer.getLong();
+        return (long) fixed32() << Integer.SIZE | Integer.toUnsignedLong(fixed32());
     }
 
     /** Reads an unsigned 64-bit LEB128 number, which must be in its shortest form. */
@@ -117,8 +122,8 @@ public final class ByteReader {
         if (count < 0 || count > max) {
             throw malformed("count " + Long.toUnsignedString(count) + " exceeds the limit of " + max);
         }
-        if (count * minBytesEach > buffer.remaining() + laterBytes) {
-            throw malformed("count " + count + " with only " + buffer.remaining() + " bytes left");
+        if (count * minBytesEach > remaining() + laterBytes) {
+            throw malformed("count " + count + " with only " + remaining() + " bytes left");
         }
         return (int) count;
     }
@@ -134,11 +139,32 @@ public final class ByteReader {
     }
 
     public Bytes bytes(int max) {
-        return Bytes.wrap(array(max));
+        return copy(count(max, 1));
+    }
+
+    /** Like {@link #bytes}, but returns a {@linkplain Bytes#view view} of the input, which must have no fragments. */
+    Bytes view(int max) {
+        return take(count(max, 1));
+    }
+
+    /** Like {@link #bytes}, but returns a view unless that would keep a much larger input in memory. */
+    Bytes shared(int max) {
+        int length = count(max, 1);
+        return fragments == null && input.length() - length <= Math.max(length, MAX_PINNED_BYTES)
+                ? take(length)
+                : copy(length);
+    }
+
+    /** Skips the next byte string if it is short and equals this one; returns whether it did. */
+    boolean skip(Bytes expected) {
+        boolean matches =
+                remaining() > 0 && input.at(position) == expected.length() && input.hasAt(position + 1, expected);
+        position += matches ? 1 + expected.length() : 0;
+        return matches;
     }
 
     public String text(int maxBytes) {
-        byte[] array = array(maxBytes);
+        byte[] array = array(count(maxBytes, 1));
         if (array.length == 0) {
             return "";
         }
@@ -151,8 +177,7 @@ public final class ByteReader {
     }
 
     public UUID uuid() {
-        require(UUID_BYTES);
-        return new UUID(buffer.getLong(), buffer.getLong());
+        return new UUID(fixed64(), fixed64());
     }
 
     public void version(String what, int known) {
@@ -174,30 +199,28 @@ public final class ByteReader {
     }
 
     int position() {
-        return buffer.position();
+        return position;
     }
 
-    /** Returns a copy of the bytes read since that position. */
-    Bytes since(int position) {
-        byte[] array = new byte[buffer.position() - position];
-        buffer.get(position, array);
-        return Bytes.wrap(array);
+    /** Returns a view of the bytes read since that position. */
+    Bytes since(int start) {
+        return input.view(start, position);
     }
 
     public int remaining() {
-        return buffer.remaining();
+        return input.length() - position;
     }
 
     /** Checks that the input is exhausted. */
     public void end() {
-        if (buffer.hasRemaining()) {
-            throw malformed(buffer.remaining() + " trailing bytes");
+        if (remaining() > 0) {
+            throw malformed(remaining() + " trailing bytes");
         }
     }
 
     /** Returns an exception that reports the current position. */
     public MalformedException malformed(String what) {
-        return new MalformedException(what + " at byte " + buffer.position() + " of " + buffer.limit());
+        return new MalformedException(what + " at byte " + position + " of " + input.length());
     }
 
     public MalformedException unknown(String what, int code) {
@@ -211,32 +234,43 @@ public final class ByteReader {
         return value;
     }
 
-    private byte[] array(int max) {
-        int length = count(max, 1);
-        byte[] array = new byte[length];
-        int filled = 0;
-        while (length - filled > buffer.remaining()) {
-            int count = buffer.remaining();
-            buffer.get(array, filled, count);
-            filled += count;
-            require(1);
+    private Bytes take(int length) {
+        position += length;
+        return since(position - length);
+    }
+
+    private Bytes copy(int length) {
+        if (length > remaining()) {
+            return Bytes.wrap(array(length));
         }
-        buffer.get(array, filled, length - filled);
+        position += length;
+        return input.slice(position - length, position);
+    }
+
+    private byte[] array(int length) {
+        byte[] array = new byte[length];
+        for (int filled = 0; filled < length; ) {
+            require(1);
+            Bytes part = take(Math.min(length - filled, remaining()));
+            part.copyTo(array, filled);
+            filled += part.length();
+        }
         return array;
     }
 
     private void require(int bytes) {
-        if (buffer.remaining() < bytes) {
+        if (remaining() < bytes) {
             nextFragment(bytes);
         }
     }
 
     private void nextFragment(int bytes) {
-        if (fragments != null && !buffer.hasRemaining()) {
-            buffer = fragments.get().asBuffer();
-            laterBytes -= buffer.remaining();
+        if (fragments != null && remaining() == 0) {
+            input = fragments.get();
+            position = 0;
+            laterBytes -= remaining();
         }
-        if (buffer.remaining() < bytes || laterBytes < 0) {
+        if (remaining() < bytes || laterBytes < 0) {
             throw malformed("truncated input (" + bytes + " more bytes needed)");
         }
     }

@@ -145,7 +145,7 @@ public final class ByteWriter {
     public void raw(Bytes bytes) {
         if (bytes.length() > maxBytes && fragments != null) {
             for (int from = 0; from < bytes.length(); from += maxBytes) {
-                raw(bytes.slice(from, Math.min(bytes.length(), from + maxBytes)));
+                raw(bytes.view(from, Math.min(bytes.length(), from + maxBytes)));
             }
             return;
         }
@@ -219,6 +219,10 @@ public final class ByteWriter {
     /** Returns a read-only view of the written bytes, valid until the next write or {@link #clear}. */
     public ByteBuffer asBuffer() {
         return ByteBuffer.wrap(buffer, 0, size).asReadOnlyBuffer();
+    }
+
+    public void copyTo(byte[] target, int offset) {
+        System.arraycopy(buffer, 0, target, offset, size);
     }
 
     public void putTo(ByteBuffer target) {

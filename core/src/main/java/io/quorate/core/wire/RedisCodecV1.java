@@ -147,14 +147,14 @@ public final class RedisCodecV1 {
 
     private static AtomicCommand readAtomicCommand(ByteReader reader) {
         if (!reader.flag()) {
-            return AtomicCommand.of(readCommand(reader));
+            return readCommand(reader);
         }
         List<Arguments> commands = reader.list(MAX, 1, RedisCodecV1::readCommand);
         Map<Bytes, Revision> watched = new LinkedHashMap<>();
         for (int left = reader.count(MAX, 1); left > 0; left--) {
             watched.put(KeyCodecV1.read(reader), OutcomeCodecV1.readRevision(reader));
         }
-        return new AtomicCommand(commands, true, watched);
+        return AtomicCommand.transaction(commands, watched);
     }
 
     private static void writeCommand(ByteWriter writer, Arguments command) {

@@ -3,7 +3,6 @@ package io.quorate.core.worker;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisBatch.Wait;
 import io.quorate.core.redis.RedisOutcome;
@@ -195,7 +194,7 @@ final class BlockedClients {
         boolean isAttempt = client.sentStep == Wait.Step.ATTEMPT;
         if (outcome instanceof RedisOutcome.Blocked blocked) {
             client.ticket = blocked.ticket();
-            client.request = client.request.with(List.of(AtomicCommand.of(blocked.command())));
+            client.request = client.request.with(List.of(blocked.command()));
             boolean isDue = client.isWoken || client.sentTerm != gateway.term(client.request.partition());
             client.sendAtNanos = isDue ? now : renewalNanos(now);
             advance(client);

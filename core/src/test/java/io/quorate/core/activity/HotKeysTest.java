@@ -48,7 +48,7 @@ final class HotKeysTest {
     @Test
     void aLightLoadIsCountedExactlyAndForgottenAfterTwoWindows() {
         HotKeys hotKeys = new HotKeys(new Random(1)::nextInt, 0);
-        AtomicCommand get = AtomicCommand.of(new Arguments(List.of(Bytes.utf8("GET"), HOT)));
+        AtomicCommand get = new Arguments(List.of(Bytes.utf8("GET"), HOT));
         var pipeline = new RedisBatch(
                 7,
                 PARTITIONS,

@@ -130,8 +130,8 @@ final class RedisSamples {
 
     private static Map<String, Message> messages() {
         Arguments get = new Arguments(List.of(Bytes.utf8("GET"), KEY));
-        List<AtomicCommand> atomicCommands = List.of(
-                AtomicCommand.of(get), new AtomicCommand(List.of(get, get), true, Map.of(KEY, new Revision(2, 9))));
+        List<AtomicCommand> atomicCommands =
+                List.of(get, AtomicCommand.transaction(List.of(get, get), Map.of(KEY, new Revision(2, 9))));
         List<RedisBatch.Script> scripts = List.of(
                 new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1"))),
                 new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty()));
@@ -139,15 +139,7 @@ final class RedisSamples {
         samples.put(
                 "read",
                 forward(new RedisBatch(
-                        3,
-                        16,
-                        0,
-                        1 << 20,
-                        false,
-                        List.of(AtomicCommand.of(get)),
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty())));
+                        3, 16, 0, 1 << 20, false, List.of(get), List.of(), Optional.empty(), Optional.empty())));
         samples.put(
                 "retry",
                 forward(new RedisBatch(
@@ -164,8 +156,7 @@ final class RedisSamples {
         samples.put("not-served", reply(new RedisOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RedisOutcome.Unknown()));
         samples.put("script-missing", reply(new RedisOutcome.ScriptMissing()));
-        var pop = new RedisBatch(
-                3, 16, 0, 1 << 20, true, List.of(AtomicCommand.of(get)), List.of(), Optional.empty(), Optional.empty());
+        var pop = new RedisBatch(3, 16, 0, 1 << 20, true, List.of(get), List.of(), Optional.empty(), Optional.empty());
         samples.put("renew", forward(pop.as(new RedisBatch.Wait(RedisBatch.Wait.Step.RENEW, 76, 300))));
         samples.put("blocked", reply(new RedisOutcome.Blocked(300, get, true)));
         samples.put("woken", reply(new RedisOutcome.Woken()));

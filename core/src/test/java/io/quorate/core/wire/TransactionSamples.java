@@ -26,7 +26,6 @@ import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.transaction.KeyUse;
 import io.quorate.core.transaction.TransactionId;
@@ -116,7 +115,7 @@ final class TransactionSamples {
                 0,
                 99,
                 true,
-                List.of(AtomicCommand.of(new Arguments(List.of(KEY)))),
+                List.of(new Arguments(List.of(KEY))),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());

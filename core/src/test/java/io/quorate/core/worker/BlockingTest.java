@@ -9,7 +9,6 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RedisOutcome;
@@ -243,15 +242,7 @@ class BlockingTest {
         boolean writes =
                 LeaderCommands.find(command).map(spec -> spec.mayWrite()).orElse(true);
         return new RedisBatch(
-                0,
-                1,
-                0,
-                1 << 20,
-                writes,
-                List.of(AtomicCommand.of(command)),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+                0, 1, 0, 1 << 20, writes, List.of(command), List.of(), Optional.empty(), Optional.empty());
     }
 
     private long block(String worker, String line) {

@@ -147,9 +147,8 @@ class CollectionBatchesTest extends RedisScenario {
         call(0, "RPUSH q b", "WATCH q", "RPUSH q c");
         send(
                 0,
-                List.of(new AtomicCommand(
+                List.of(AtomicCommand.transaction(
                         atomicCommand("LLEN q").commands(),
-                        true,
                         Map.of(KEY, revision(done().replies().get(1))))));
         run("settle");
 

@@ -121,7 +121,7 @@ class FeedsTest {
 
     private void send(String... words) {
         AtomicCommand atomicCommand =
-                AtomicCommand.of(new Arguments(Stream.of(words).map(Bytes::utf8).toList()));
+                new Arguments(Stream.of(words).map(Bytes::utf8).toList());
         var request = new RedisBatch(
                 0, 1, 0, 1 << 20, true, List.of(atomicCommand), List.of(), Optional.empty(), Optional.empty());
         cluster.submit("run", "w1", new ClientRequest.Redis(request), 30_000 * Now.NANOS_PER_MILLI);

@@ -393,7 +393,7 @@ class RedisEvaluatorTest {
     }
 
     private void send(String... commands) {
-        send(Stream.of(commands).map(line -> AtomicCommand.of(command(line))).toList());
+        send(Stream.of(commands).<AtomicCommand>map(line -> command(line)).toList());
     }
 
     /** The cluster stores the response to a request ID that it did not issue under the empty name. */

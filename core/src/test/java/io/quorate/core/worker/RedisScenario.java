@@ -83,7 +83,7 @@ abstract class RedisScenario {
                 .map(command -> new Arguments(
                         Stream.of(command.split(" ", -1)).map(Bytes::utf8).toList()))
                 .toList();
-        return new AtomicCommand(commands, commands.size() > 1, Map.of());
+        return commands.size() > 1 ? AtomicCommand.transaction(commands, Map.of()) : commands.getFirst();
     }
 
     void send(int database, String... lines) {

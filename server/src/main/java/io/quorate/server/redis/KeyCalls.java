@@ -130,15 +130,12 @@ final class KeyCalls {
     private boolean fitsTransaction(CommandSpec<?> spec, Arguments arguments, List<Part> parts) {
         return client.database() == 0
                 && parts.stream().mapToLong(part -> part.bytes).sum() <= Budget.MAX_CHANGED_BYTES
-                && TransactionPlan.fits(
-                        (arguments.count() - 1) / spec.step(),
-                        parts.size(),
-                        AtomicCommand.of(arguments).bytes());
+                && TransactionPlan.fits((arguments.count() - 1) / spec.step(), parts.size(), arguments.bytes());
     }
 
     /** Returns the call that runs a command atomically. */
     Call call(Prepared.Keyed command) throws CommandException {
-        AtomicCommand atomicCommand = AtomicCommand.of(command.arguments());
+        AtomicCommand atomicCommand = command.arguments();
         return call(partitions(List.of(command), Set.of()), List.of(command), () -> atomicCommand);
     }
 
@@ -275,14 +272,14 @@ final class KeyCalls {
     private void sendNext(Iterator<Part> unsent, Call.Kind kind, ReplyAggregator aggregator) {
         if (unsent.hasNext()) {
             Part part = unsent.next();
-            AtomicCommand atomicCommand = AtomicCommand.of(new Arguments(part.args));
+            AtomicCommand atomicCommand = new Arguments(part.args);
             Call call = new Call(
                     part.partition,
                     client.database(),
                     client.caller(),
                     kind,
                     List.of(),
-                    () -> aggregator.hasFailed() ? AtomicCommand.EMPTY : atomicCommand);
+                    () -> aggregator.hasFailed() ? AtomicCommand.Multi.EMPTY : atomicCommand);
             queues.add(call, reply -> {
                 sendNext(unsent, kind, aggregator);
                 aggregator.add(part.indexes, reply);

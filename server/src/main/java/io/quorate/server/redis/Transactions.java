@@ -95,7 +95,7 @@ final class Transactions {
         ClientState.Watched watched = client.watched();
         calls.partitions(List.of(command), watched.partitions());
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
-        AtomicCommand atomicCommand = AtomicCommand.of(command.arguments());
+        AtomicCommand atomicCommand = command.arguments();
         List<Bytes> keys = LeaderCommands.storedKeys(atomicCommand, client.database());
         if (!watched.add(partitions, keys, client.cluster().acceptsLargeRequests())) {
             throw new CommandException("ERR a connection watches at most " + RedisLimits.MAX_WATCHED + " keys"
@@ -169,9 +169,10 @@ final class Transactions {
             List<Prepared> commands, List<Prepared.Keyed> keyed, ClientState.Watched watched, Set<Integer> partitions)
             throws CommandException {
         // The WATCH commands that are still in flight add their revisions before this is sent.
-        var atomicCommand =
-                new AtomicCommand(keyed.stream().map(Prepared.Keyed::arguments).toList(), true, watched.revisions());
-        Call call = calls.call(partitions, keyed, () -> watched.hasFailed() ? AtomicCommand.EMPTY : atomicCommand);
+        var atomicCommand = AtomicCommand.transaction(
+                keyed.stream().map(Prepared.Keyed::arguments).toList(), watched.revisions());
+        Call call =
+                calls.call(partitions, keyed, () -> watched.hasFailed() ? AtomicCommand.Multi.EMPTY : atomicCommand);
         return callback -> queues.add(call, reply -> {
             if (watched.hasFailed()) {
                 callback.accept(Errors.failure(Errors.ABORTED));

@@ -10,7 +10,6 @@ import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -127,7 +126,7 @@ class LargeMessagesTest {
     }
 
     private static Message.Forward request(long id, int bytes) {
-        var command = AtomicCommand.of(new Arguments(List.of(Bytes.utf8("SET"), Bytes.utf8("k"), value(bytes))));
+        var command = new Arguments(List.of(Bytes.utf8("SET"), Bytes.utf8("k"), value(bytes)));
         var batch =
                 new RedisBatch(0, 8, 1, bytes, true, List.of(command), List.of(), Optional.empty(), Optional.empty());
         return new Message.Forward(new ForwardedRequest(id, 0, 1_000, 1, new ClientRequest.Redis(batch)));

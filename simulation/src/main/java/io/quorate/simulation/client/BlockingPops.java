@@ -3,7 +3,6 @@ package io.quorate.simulation.client;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -108,7 +107,7 @@ final class BlockingPops {
                 waiter.log().database,
                 RedisConnections.MAX_VALUE_BYTES,
                 true,
-                List.of(AtomicCommand.of(CollectionCall.arguments(waiter.command()))),
+                List.of(CollectionCall.arguments(waiter.command())),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());

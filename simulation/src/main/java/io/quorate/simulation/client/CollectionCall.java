@@ -44,12 +44,12 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
 
     AtomicCommand atomicCommand() {
         if (form == Form.READ) {
-            return AtomicCommand.of(arguments(commands.getFirst()));
+            return arguments(commands.getFirst());
         }
         if (form == Form.TRANSACTION) {
             Stream<List<String>> all =
                     Stream.concat(Stream.of(List.of("PUBLISH", "changes", token)), commands.stream());
-            return new AtomicCommand(all.map(CollectionCall::arguments).toList(), true, Map.of());
+            return AtomicCommand.transaction(all.map(CollectionCall::arguments).toList(), Map.of());
         }
         List<String> arguments =
                 new ArrayList<>(List.of("EVALSHA", SCRIPT.sha1().toString(), "0", token));
@@ -57,7 +57,7 @@ record CollectionCall(Form form, String token, List<List<String>> commands) {
             arguments.add(Integer.toString(command.size()));
             arguments.addAll(command);
         }
-        return AtomicCommand.of(arguments(arguments));
+        return arguments(arguments);
     }
 
     /** Runs the call on the model, and returns the expected reply. That of a write begins with the reply to PUBLISH. */

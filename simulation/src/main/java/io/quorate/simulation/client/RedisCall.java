@@ -71,17 +71,16 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     AtomicCommand atomicCommand() {
         String ttl = Long.toString(ttlMillis);
         return switch (kind) {
-            case GET -> AtomicCommand.of(command("GET", key));
-            case SET -> AtomicCommand.of(command("SET", key, token));
-            case SWAP -> AtomicCommand.of(command("SET", key, token, "GET"));
-            case LOCK -> AtomicCommand.of(command("SET", key, token, "NX", "PX", ttl));
-            case SCRIPT -> AtomicCommand.of(command("EVALSHA", SCRIPT.sha1().toString(), "1", key, token, ttl));
+            case GET -> command("GET", key);
+            case SET -> command("SET", key, token);
+            case SWAP -> command("SET", key, token, "GET");
+            case LOCK -> command("SET", key, token, "NX", "PX", ttl);
+            case SCRIPT -> command("EVALSHA", SCRIPT.sha1().toString(), "1", key, token, ttl);
             case TRANSACTION ->
-                new AtomicCommand(
+                AtomicCommand.transaction(
                         List.of(command("SET", key, token, "GET"), command("SET", key + ":copy", token)),
-                        true,
                         Map.of(storedKey(), watched));
-            case PUBLISH -> AtomicCommand.of(command("PUBLISH", key, token));
+            case PUBLISH -> command("PUBLISH", key, token);
             case FLUSH -> Interpreter.FLUSH;
             case CONFIGURE -> new KeyspaceEvents(ttlMillis % 2 == 0 ? "xE" : "", ttlMillis).toAtomicCommand();
         };

@@ -56,7 +56,7 @@ final class Counters {
         if (isLong) {
             commands.add(SimulatedRedis.LONG);
         }
-        clients.send(worker, new AtomicCommand(commands, true, Map.of()), writes, outcome -> {
+        clients.send(worker, AtomicCommand.transaction(commands, Map.of()), writes, outcome -> {
             Reply reply = QueueClients.replyOf(outcome);
             if (writes && !(outcome instanceof RedisOutcome.Unknown)) {
                 outcomes.put(token, reply instanceof Reply.Array);

@@ -1,7 +1,6 @@
 package io.quorate.simulation.queue;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.delivery.DeliveryTracker;
@@ -40,7 +39,7 @@ final class Jobs {
         startConsumer(worker);
         String job = "job-" + ++lastJob;
         long index = clients.log.last();
-        clients.send(worker, AtomicCommand.of(QueueClients.parse("LPUSH jobs " + job)), true, outcome -> {
+        clients.send(worker, QueueClients.parse("LPUSH jobs " + job), true, outcome -> {
             if (QueueClients.replyOf(outcome) instanceof Reply.Int) {
                 pushed.put(job, index);
             }
@@ -92,7 +91,7 @@ final class Jobs {
             tracker.next(time.nanos() / Now.NANOS_PER_MILLI)
                     .ifPresent(command -> clients.send(
                             worker,
-                            AtomicCommand.of(command),
+                            command,
                             true,
                             outcome -> tracker.ended(outcome, time.nanos() / Now.NANOS_PER_MILLI)));
             time.after(POLL_NANOS, whileAlive(this::poll));
@@ -102,7 +101,7 @@ final class Jobs {
             long number = tracker.begin();
             clients.send(
                     worker,
-                    AtomicCommand.of(tracker.wrap(number, QueueClients.parse("BRPOP jobs 2"))),
+                    tracker.wrap(number, QueueClients.parse("BRPOP jobs 2")),
                     true,
                     outcome -> time.within(
                             1, MAX_TRANSIT_MICROS, whileAlive(() -> deliver(number, QueueClients.replyOf(outcome)))));

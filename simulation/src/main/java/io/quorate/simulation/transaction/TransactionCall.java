@@ -81,8 +81,8 @@ record TransactionCall(String token, List<Bytes> reads, List<Bytes> absent, List
         reads.forEach(key -> commands.add(command("GET", key)));
         puts.forEach(key -> commands.add(command("SET", key, Bytes.utf8(token))));
         deletes.forEach(key -> commands.add(command("DEL", key)));
-        return new AtomicCommand(
-                commands, true, absent.isEmpty() ? Map.of() : Map.of(absent.getFirst(), Revision.NONE));
+        return AtomicCommand.transaction(
+                commands, absent.isEmpty() ? Map.of() : Map.of(absent.getFirst(), Revision.NONE));
     }
 
     static Arguments command(String name, Bytes... arguments) {

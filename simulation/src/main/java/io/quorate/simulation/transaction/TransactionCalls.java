@@ -346,7 +346,7 @@ public final class TransactionCalls {
                                     "RPUSH", key, Bytes.utf8("x".repeat(cluster.hasCollections() ? 1_500 : 1)));
                     });
         }
-        request(worker, run(new AtomicCommand(commands, true, Map.of()), true), _ -> {});
+        request(worker, run(AtomicCommand.transaction(commands, Map.of()), true), _ -> {});
     }
 
     private void list(SimulatedWorker worker, boolean faultFree) {

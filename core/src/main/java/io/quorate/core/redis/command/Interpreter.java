@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Runs one {@link AtomicCommand} on a {@link Keyspace}. Direct calls, the commands of a transaction and those of a script all
+ * Runs one {@link AtomicCommand} at a time on a {@link Keyspace}. Direct calls, the commands of a transaction and those of a script all
  * reach their implementation through {@link #execute}.
  *
  * <p>As in Redis, an error does not undo the earlier changes of a transaction or script. Any limit that Redis does not have
@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 public final class Interpreter {
 
     /** Deletes a database's keys in one partition. Only a gateway sends it, because ALLOW_FLUSH is its setting. */
-    public static final AtomicCommand FLUSH = AtomicCommand.of(new Arguments(List.of(Bytes.utf8("FLUSHDB"))));
+    public static final AtomicCommand FLUSH = new Arguments(List.of(Bytes.utf8("FLUSHDB")));
 
     private static final DeliveryCommands DELIVERIES = new DeliveryCommands(LeaderCommands::find);
 
@@ -70,7 +70,7 @@ public final class Interpreter {
 
     private final Keyspace keyspace;
     private final Scope scope;
-    private final int database;
+    private int database;
 
     /** Whether a transaction or script runs, so that a command may not be the atomic command's first. */
     private boolean isCompound;
@@ -81,15 +81,16 @@ public final class Interpreter {
     public Interpreter(Keyspace keyspace, Scope scope) {
         this.keyspace = keyspace;
         this.scope = scope;
-        this.database = keyspace.context().database();
     }
 
     public Reply run(AtomicCommand atomicCommand) {
-        Reply reply = atomicCommand.isTransaction()
-                ? transaction(atomicCommand)
-                : atomicCommand.equals(FLUSH)
-                        ? flush()
-                        : direct(atomicCommand.commands().getFirst());
+        database = keyspace.context().database();
+        isCompound = false;
+        spaceUse = SpaceUse.NONE;
+        arguments = 0;
+        Reply reply = atomicCommand instanceof Arguments command
+                ? (command.count() == 1 && command.equals(FLUSH) ? flush() : direct(command))
+                : transaction(atomicCommand);
         // With the earlier replies to its request, it must fit into one frame.
         long replyBytes = Reply.size(reply);
         if (keyspace.budget().isShort()
@@ -160,12 +161,13 @@ public final class Interpreter {
 
     private Reply direct(Arguments command) {
         arguments += command.count();
-        return LeaderCommands.find(command)
-                .or(() -> TransferCommands.find(command))
-                .or(() -> DELIVERIES.find(command))
-                .filter(spec -> spec.acceptsArity(command.count()))
-                .map(spec -> execute(spec, command))
-                .orElseGet(() -> Errors.unknownCommand(command).reply());
+        Optional<CommandSpec<LeaderCommand>> spec = LeaderCommands.find(command);
+        if (spec.isEmpty()) {
+            spec = TransferCommands.find(command).or(() -> DELIVERIES.find(command));
+        }
+        return spec.isPresent() && spec.get().acceptsArity(command.count())
+                ? execute(spec.get(), command)
+                : Errors.unknownCommand(command).reply();
     }
 
     private Reply execute(CommandSpec<LeaderCommand> spec, Arguments command) {
@@ -224,9 +226,7 @@ public final class Interpreter {
                             .<Reply>map(Errors::failure)
                             .orElseGet(() -> execute(spec, command)))
                     .orElseGet(() -> unknown(command));
-            long bytes = keyspace.touchedBytes()
-                    - touchedBefore
-                    + AtomicCommand.of(command).bytes();
+            long bytes = keyspace.touchedBytes() - touchedBefore + command.bytes();
             budget().charge((long) CALL_WORK * Math.ceilDiv(argv.size(), 3) + bytes / BYTES_PER_WORK);
             return reply;
         }

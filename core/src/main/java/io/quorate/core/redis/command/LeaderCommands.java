@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandIndex;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.LeaderCommand;
@@ -15,10 +16,8 @@ import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.redis.stream.StreamCommands;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -27,32 +26,31 @@ import java.util.stream.Stream;
 /** The table of the commands that a leader runs. */
 public final class LeaderCommands {
 
-    private static final Map<String, CommandSpec<LeaderCommand>> BY_NAME = new LinkedHashMap<>();
-
     private static final List<String> BLIND =
             List.of("SETEX", "PSETEX", "SETNX", "MSET", "MSETNX", "DEL", "UNLINK", "EXISTS", "TOUCH", "WATCH");
 
-    static {
-        Stream.of(
-                        StringCommands.all(),
-                        AssignmentCommands.all(),
-                        NumberCommands.all(),
-                        BitmapCommands.all(),
-                        HashCommands.all(),
-                        ListCommands.all(),
-                        SetCommands.all(),
-                        SortedSetCommands.all(),
-                        StreamCommands.all(),
-                        KeyCommands.all(),
-                        CopyCommands.all(),
-                        ObjectCommands.all(),
-                        ExpiryCommands.all(),
-                        KeylessCommands.all(),
-                        ListingCalls.all(),
-                        ScriptCalls.all())
-                .flatMap(List::stream)
-                .forEach(spec -> BY_NAME.put(spec.name(), spec.withHandler(releasingMemory(spec.handler()))));
-    }
+    private static final List<CommandSpec<LeaderCommand>> ALL = Stream.of(
+                    StringCommands.all(),
+                    AssignmentCommands.all(),
+                    NumberCommands.all(),
+                    BitmapCommands.all(),
+                    HashCommands.all(),
+                    ListCommands.all(),
+                    SetCommands.all(),
+                    SortedSetCommands.all(),
+                    StreamCommands.all(),
+                    KeyCommands.all(),
+                    CopyCommands.all(),
+                    ObjectCommands.all(),
+                    ExpiryCommands.all(),
+                    KeylessCommands.all(),
+                    ListingCalls.all(),
+                    ScriptCalls.all())
+            .flatMap(List::stream)
+            .map(spec -> spec.withHandler(releasingMemory(spec.handler())))
+            .toList();
+
+    private static final CommandIndex<LeaderCommand> INDEX = new CommandIndex<>(ALL);
 
     private LeaderCommands() {}
 
@@ -61,11 +59,11 @@ public final class LeaderCommands {
     }
 
     public static Optional<CommandSpec<LeaderCommand>> find(Arguments command) {
-        return Optional.ofNullable(BY_NAME.get(command.keyword(0)));
+        return INDEX.find(command.at(0));
     }
 
     public static List<CommandSpec<LeaderCommand>> all() {
-        return List.copyOf(BY_NAME.values());
+        return ALL;
     }
 
     /** Returns the stored keys that an atomic command watches or declares. */

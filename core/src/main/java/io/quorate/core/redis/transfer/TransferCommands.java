@@ -74,7 +74,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command whose reply is a {@link #page}, an error, or null if the key does not exist. */
     public static AtomicCommand read(Bytes key, long cursor, int limit) {
-        return AtomicCommand.of(new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit))));
+        return new Arguments(List.of(text(READ.name()), key, text(cursor), text(limit)));
     }
 
     private static Reply runRead(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -124,7 +124,7 @@ public final class TransferCommands {
             Optional<Revision> expected,
             Lifetime lifetime,
             List<Element> elements) {
-        return AtomicCommand.of(new Arguments(List.of(
+        return new Arguments(List.of(
                 text(WRITE.name()),
                 key,
                 source,
@@ -132,7 +132,7 @@ public final class TransferCommands {
                 expected.map(TransferCommands::text).orElse(Bytes.EMPTY),
                 text(lifetime instanceof Lifetime.For(long millis) ? millis : 0),
                 text(lifetime instanceof Lifetime.Until(long unixMillis) ? unixMillis : Record.NEVER),
-                Elements.pack(elements))));
+                Elements.pack(elements)));
     }
 
     private static Reply runWrite(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -177,7 +177,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command whose reply is the {@link #record} of a key, with its whole string or its summary. */
     public static AtomicCommand load(Bytes key) {
-        return AtomicCommand.of(new Arguments(List.of(text(LOAD.name()), key)));
+        return new Arguments(List.of(text(LOAD.name()), key));
     }
 
     private static Reply runLoad(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -193,8 +193,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command that stores a large string under one of the key's {@link StagingKeys}. */
     public static AtomicCommand stage(Bytes key, Bytes staging, Value value) {
-        return AtomicCommand.of(
-                new Arguments(List.of(text(STAGE.name()), key, staging, text(value.contentType()), value.bytes())));
+        return new Arguments(List.of(text(STAGE.name()), key, staging, text(value.contentType()), value.bytes()));
     }
 
     private static Reply runStage(Arguments arguments, Keyspace keyspace) throws CommandException {
@@ -212,7 +211,7 @@ public final class TransferCommands {
 
     /** Returns an atomic command whose reply is the {@link #record} of a staging key, as it is stored. */
     public static AtomicCommand root(Bytes key, Bytes staging) {
-        return AtomicCommand.of(new Arguments(List.of(text(ROOT.name()), key, staging)));
+        return new Arguments(List.of(text(ROOT.name()), key, staging));
     }
 
     private static Reply reply(Keyspace keyspace, Bytes key, Optional<Value> value) {

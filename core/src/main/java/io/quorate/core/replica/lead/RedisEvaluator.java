@@ -63,6 +63,7 @@ final class RedisEvaluator {
     private final class PendingBatch extends PipelineRequest {
         final RedisBatch request;
         final Interpreter.Scope scope;
+        final Interpreter interpreter;
         final RedisScheduler scheduler;
         int rounds;
 
@@ -91,6 +92,7 @@ final class RedisEvaluator {
             super(leader, origin, deadlineNanos, transaction);
             this.request = request;
             this.scope = scope;
+            this.interpreter = new Interpreter(context.keyspace, scope);
             this.scheduler = scheduler;
         }
 
@@ -255,15 +257,21 @@ final class RedisEvaluator {
                 origin.user(), context.redis().permissions(origin.user()), programs, isInPartition);
     }
 
-    private Keyspace keyspace(RedisBatch request, KeyspaceEvents events, RequestView view) {
+    private Keyspace.Context contextOf(RedisBatch request, KeyspaceEvents events) {
         long nowMillis = openEntry.evaluation().wallMillis();
-        return new Keyspace(
-                new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis()),
-                view);
+        Keyspace.Context last = context.keyspace.context();
+        boolean isSame = last.nowMillis() == nowMillis
+                && last.database() == request.database()
+                && last.maxValueBytes() == request.maxValueBytes()
+                && last.events().equals(events)
+                && last.environment().equals(context.redis());
+        return isSame
+                ? last
+                : new Keyspace.Context(request.database(), nowMillis, request.maxValueBytes(), events, context.redis());
     }
 
     private boolean hasReply(Origin origin, RedisBatch request, RequestView view) {
-        Keyspace discarded = keyspace(request, KeyspaceEvents.NONE, view);
+        Keyspace discarded = new Keyspace(contextOf(request, KeyspaceEvents.NONE), view);
         Interpreter interpreter = new Interpreter(discarded, scope(origin, Map.of(), isOwn));
         Reply reply = interpreter.run(request.atomicCommands().getFirst());
         context.longBatches.charge(interpreter.work());
@@ -272,12 +280,15 @@ final class RedisEvaluator {
     }
 
     private static boolean mayBeLong(RedisBatch request) {
-        return !request.scripts().isEmpty()
-                || request.atomicCommands().stream()
-                        .anyMatch(atomicCommand -> atomicCommand.isTransaction()
-                                || LeaderCommands.find(atomicCommand.commands().getFirst())
-                                        .filter(spec -> spec.family().usesCollections())
-                                        .isPresent());
+        for (AtomicCommand each : request.atomicCommands()) {
+            if (!(each instanceof Arguments command)
+                    || LeaderCommands.find(command)
+                            .filter(spec -> spec.family().usesCollections())
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return !request.scripts().isEmpty();
     }
 
     private Next evaluateAll(PendingBatch batch) {
@@ -339,7 +350,10 @@ final class RedisEvaluator {
         boolean isLong = (batch.isLong && log.replies().isEmpty())
                 || (allowsLong(batch) && context.redis().isLarge(log.next()));
         if (!isLong) {
-            return evaluateShort(batch, log, events);
+            context.keyspace.begin(contextOf(request, events), batch.view);
+            Optional<Next> wait = evaluateShort(batch, log, context.keyspace);
+            context.keyspace.end();
+            return wait;
         }
         var input = new LongEvaluation.Input(
                 request, batch.scope, events, Errors.of(Problem.MISDIRECTED, leader.misdirected()));
@@ -352,10 +366,9 @@ final class RedisEvaluator {
         return batch.transaction == null && context.level() >= FeatureLevel.V0_4;
     }
 
-    private Optional<Next> evaluateShort(PendingBatch batch, RedisBatchLog log, KeyspaceEvents events) {
+    private Optional<Next> evaluateShort(PendingBatch batch, RedisBatchLog log, Keyspace keyspace) {
         RedisBatch request = batch.request;
-        Keyspace keyspace = keyspace(request, events, batch.view);
-        Interpreter interpreter = new Interpreter(keyspace, batch.scope);
+        Interpreter interpreter = batch.interpreter;
         AtomicCommand atomicCommand = log.next();
         batch.view.omitStrings(() -> LeaderCommands.blindKeys(atomicCommand, request.database()));
         Reply reply = interpreter.run(atomicCommand);

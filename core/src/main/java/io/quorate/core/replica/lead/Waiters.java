@@ -9,7 +9,6 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Change;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
@@ -209,7 +208,7 @@ final class Waiters implements LeaderComponent {
     /** The waiter's attempt has found nothing, and it waits for a reply to this command. */
     void sleep(Waiter waiter, Arguments resolved) {
         if (waiters.get(waiter.client) == waiter) {
-            waiter.request = waiter.request.with(List.of(AtomicCommand.of(resolved)));
+            waiter.request = waiter.request.with(List.of(resolved));
             timedClaims.remove(waiter);
             for (Queue queue : waiter.queues) {
                 queue.sleeping.add(waiter);

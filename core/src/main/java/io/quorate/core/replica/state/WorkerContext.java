@@ -10,6 +10,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -71,6 +72,9 @@ public final class WorkerContext {
 
     /** Schedules the other Redis commands, so that they do not queue behind scripts. */
     public final RedisScheduler shortBatches = new RedisScheduler(this);
+
+    /** Shared by all leaders, because only one atomic command runs on the event loop at a time. */
+    public final Keyspace keyspace = new Keyspace();
 
     public final LeaderCalls calls = new LeaderCalls();
     public final TransactionCounts transactions = new TransactionCounts();

@@ -6,7 +6,6 @@ import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.PartitionView;
@@ -60,8 +59,8 @@ public final class CommandFixture {
     public String call(String line) {
         Arguments command =
                 new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
-        return text(new Interpreter(keyspace, new Interpreter.Scope("", permissions, Map.of(), _ -> true))
-                .run(AtomicCommand.of(command)));
+        return text(
+                new Interpreter(keyspace, new Interpreter.Scope("", permissions, Map.of(), _ -> true)).run(command));
     }
 
     public int changedPages() {

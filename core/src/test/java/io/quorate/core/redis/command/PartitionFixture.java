@@ -63,7 +63,7 @@ final class PartitionFixture implements PartitionView, Budget.Allowance {
     }
 
     Reply call(Object... arguments) {
-        return run(AtomicCommand.of(command(arguments)));
+        return run(command(arguments));
     }
 
     Reply run(AtomicCommand command) {

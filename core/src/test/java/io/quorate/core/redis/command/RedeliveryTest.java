@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.DeliveryKeys;
 import io.quorate.core.redis.RedisOutcome;
@@ -74,8 +73,8 @@ class RedeliveryTest {
         gateway.abandon(late);
         Arguments delayed = gateway.next(0).orElseThrow();
         pop("LPOP l");
-        partition.run(AtomicCommand.of(gateway.wrap(late, parse("LPOP l"))));
-        partition.run(AtomicCommand.of(delayed));
+        partition.run(gateway.wrap(late, parse("LPOP l")));
+        partition.run(delayed);
         assertThat(calls("LLEN l", "LINDEX l 0")).containsExactly(Reply.ONE, Reply.bulk("b"));
     }
 
@@ -114,7 +113,7 @@ class RedeliveryTest {
 
     private long pop(String command) {
         long number = gateway.begin();
-        assertThat(gateway.popped(number, partition.run(AtomicCommand.of(gateway.wrap(number, parse(command))))))
+        assertThat(gateway.popped(number, partition.run(gateway.wrap(number, parse(command)))))
                 .isTrue();
         return number;
     }
@@ -124,18 +123,14 @@ class RedeliveryTest {
             nowMillis += DeliveryTracker.SWEEP_MILLIS;
             for (DeliveryTracker tracker : trackers) {
                 for (var next = tracker.next(nowMillis); next.isPresent(); next = tracker.next(nowMillis)) {
-                    tracker.ended(
-                            new RedisOutcome.Done(List.of(partition.run(AtomicCommand.of(next.get()))), 0, 0, false),
-                            nowMillis);
+                    tracker.ended(new RedisOutcome.Done(List.of(partition.run(next.get())), 0, 0, false), nowMillis);
                 }
             }
         }
     }
 
     private List<Reply> calls(String... commands) {
-        return Stream.of(commands)
-                .map(command -> partition.run(AtomicCommand.of(parse(command))))
-                .toList();
+        return Stream.of(commands).map(command -> partition.run(parse(command))).toList();
     }
 
     private static Arguments parse(String command) {

@@ -30,8 +30,8 @@ public final class Deliveries {
         }
 
         public Call wrap(Call pop) {
-            AtomicCommand wrapped = AtomicCommand.of(
-                    tracker.wrap(number, pop.atomicCommand().get().commands().getFirst()));
+            AtomicCommand wrapped =
+                    tracker.wrap(number, pop.atomicCommand().get().commands().getFirst());
             return new Call(pop.partition(), pop.database(), pop.caller(), pop.kind(), pop.scripts(), () -> wrapped);
         }
 

@@ -4,7 +4,6 @@ import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.delivery.DeliveryTracker;
@@ -59,7 +58,7 @@ public final class Redelivery {
                 database,
                 settings.maxValueBytes(),
                 true,
-                List.of(AtomicCommand.of(command)),
+                List.of(command),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
