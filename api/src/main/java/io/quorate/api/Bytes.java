@@ -102,6 +102,11 @@ public final class Bytes implements Comparable<Bytes> {
         System.arraycopy(array, start, target, offset, size);
     }
 
+    /** Copies the range from {@code from} (inclusive) to {@code to} (exclusive) into {@code target}, starting at {@code offset}. */
+    public void copyTo(int from, int to, byte[] target, int offset) {
+        System.arraycopy(array, start + Objects.checkFromToIndex(from, to, size), target, offset, to - from);
+    }
+
     /** Writes these bytes at the buffer's position. */
     public void putTo(ByteBuffer target) {
         target.put(array, start, size);

@@ -1,9 +1,12 @@
 package io.quorate.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class BytesTest {
@@ -47,5 +50,29 @@ class BytesTest {
         assertThat(Bytes.utf8("ab").equalTo(text, 1, 2)).isTrue();
         assertThat(Bytes.utf8("ab").equalTo(text, 1, 3)).isFalse();
         assertThat(Bytes.utf8("ab").equalTo(text, 0, 2)).isFalse();
+    }
+
+    @Test
+    void aViewBehavesLikeACopy() {
+        Bytes copy = Bytes.utf8("more than eight");
+        Bytes view = Bytes.utf8("<<<<more than eight>>>>").view(1, 22).view(3, 18);
+        List<Function<Bytes, Object>> operations = List.of(
+                Bytes::hashCode,
+                Bytes::toString,
+                Bytes::toArray,
+                Bytes::asBuffer,
+                Bytes::successor,
+                Bytes::compact,
+                copy::compareTo,
+                copy::startsWith,
+                bytes -> bytes.hash(7),
+                bytes -> bytes.at(14),
+                bytes -> bytes.slice(5, 17),
+                bytes -> bytes.hasAt(14, Bytes.utf8("t>")));
+
+        operations.forEach(operation -> assertThat(operation.apply(view)).isEqualTo(operation.apply(copy)));
+        assertThatThrownBy(() -> view.at(15)).isInstanceOf(ArrayIndexOutOfBoundsException.class);
+        assertThat(view.compact()).isNotSameAs(view);
+        assertThat(copy.compact()).isSameAs(copy);
     }
 }

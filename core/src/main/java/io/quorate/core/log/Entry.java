@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +14,20 @@ import org.jspecify.annotations.Nullable;
  * affect equality. Thread-safe.
  */
 public final class Entry {
+    /**
+     * Describes changes that only set or delete keys, pages and retry records. A follower applies them from the encoding.
+     *
+     * @param dataBytes the size of their keys and values
+     */
+    public record Plain(int count, int dataBytes, Function<Bytes, List<Change>> decoder) {}
+
     private final LogPosition position;
     private final long previousTerm;
     private final long logTimeMillis;
     private final ClockOffset clockOffset;
     private final long commitIndex;
-    private final List<Change> changes;
+    private @Nullable Plain plain;
+    private @Nullable List<Change> changes;
     private @Nullable Bytes encoding;
 
     /**
@@ -50,6 +59,20 @@ public final class Entry {
         this(term, index, previousTerm, logTimeMillis, ClockOffset.NONE, commitIndex, changes);
     }
 
+    /** Creates an entry whose changes are decoded on demand, from the {@linkplain #cacheEncoding encoding}. */
+    public Entry(
+            long term,
+            long index,
+            long previousTerm,
+            long logTimeMillis,
+            ClockOffset clockOffset,
+            long commitIndex,
+            Plain plain) {
+        this(term, index, previousTerm, logTimeMillis, clockOffset, commitIndex, List.of());
+        this.plain = plain;
+        this.changes = null;
+    }
+
     public long term() {
         return position.term();
     }
@@ -75,7 +98,17 @@ public final class Entry {
     }
 
     public List<Change> changes() {
-        return changes;
+        List<Change> decoded = changes;
+        if (decoded == null) {
+            decoded = Objects.requireNonNull(plain).decoder().apply(Objects.requireNonNull(encoding));
+            changes = decoded;
+        }
+        return decoded;
+    }
+
+    /** Null unless the entry was read from an encoding with only plain changes. */
+    public @Nullable Plain plain() {
+        return plain;
     }
 
     public LogPosition position() {
@@ -100,18 +133,18 @@ public final class Entry {
                 && logTimeMillis == entry.logTimeMillis
                 && clockOffset.equals(entry.clockOffset)
                 && commitIndex == entry.commitIndex
-                && changes.equals(entry.changes);
+                && changes().equals(entry.changes());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(position, previousTerm, logTimeMillis, clockOffset, commitIndex, changes);
+        return Objects.hash(position, previousTerm, logTimeMillis, clockOffset, commitIndex, changes());
     }
 
     @Override
     public String toString() {
         return "Entry[term=" + term() + ", index=" + index() + ", previousTerm=" + previousTerm + ", logTimeMillis="
                 + logTimeMillis + (clockOffset.isNone() ? "" : ", " + clockOffset) + ", commitIndex=" + commitIndex
-                + ", changes=" + changes + "]";
+                + ", changes=" + changes() + "]";
     }
 }

@@ -71,18 +71,10 @@ public sealed interface Message {
     }
 
     /** Leader → follower or learner. */
-    record ReplicationRequests(List<Replication.Request> requests) implements Message {
-        public ReplicationRequests {
-            requests = List.copyOf(requests);
-        }
-    }
+    record ReplicationRequests(List<Replication.Request> requests) implements Message {}
 
     /** Follower or learner → leader. */
-    record ReplicationReplies(List<Replication.Reply> replies) implements Message {
-        public ReplicationReplies {
-            replies = List.copyOf(replies);
-        }
-    }
+    record ReplicationReplies(List<Replication.Reply> replies) implements Message {}
 
     /** Gateway → leader: an anonymous client's request. */
     record Forward(ForwardedRequest request) implements Message {}

@@ -63,6 +63,7 @@ public final class Keyspace {
     private PageOverlay collectionPages;
     private final Budget budget;
     private final List<UsedKey> usedKeys = new ArrayList<>();
+    private final UsedKey firstKey = new UsedKey();
     private @Nullable Map<Bytes, UsedKey> usedByKey;
     private final List<Publication> publications = new ArrayList<>();
 
@@ -142,8 +143,12 @@ public final class Keyspace {
 
     /** Returns the stored value of a string, which is only the root of a large one; see {@link StoredString}. */
     public Optional<Value> value(Bytes key) throws CommandException {
-        Optional<Value> value = stored(key);
-        if (value.isPresent() && !isString(value.get())) {
+        return Optional.ofNullable(valueOrNull(key));
+    }
+
+    public @Nullable Value valueOrNull(Bytes key) throws CommandException {
+        Value value = touch(key);
+        if (value != null && !isString(value)) {
             throw Errors.wrongType();
         }
         return value;
@@ -253,9 +258,13 @@ public final class Keyspace {
 
     /** Returns a value of any type. That of a collection must not be stored under another key; see {@link #valueFor}. */
     public Optional<Value> stored(Bytes key) {
+        return Optional.ofNullable(touch(key));
+    }
+
+    private @Nullable Value touch(Bytes key) {
         Value value = current(key).value;
         touchedBytes += value == null ? 0 : value.bytes().length();
-        return Optional.ofNullable(value);
+        return value;
     }
 
     public boolean exists(Bytes key) {
@@ -440,7 +449,7 @@ public final class Keyspace {
                 Bytes id = used.replacedId;
                 if (id == null) {
                     Optional<Value> before = replaced.apply(used.storedKey);
-                    before.ifPresent(value -> budget.countRead(value.bytes().length(), null));
+                    budget.countRead(before.isEmpty() ? 0 : before.get().bytes().length(), null);
                     id = before.map(StoredCollection::idOf).orElse(Bytes.EMPTY);
                 }
                 if (!id.isEmpty()) {
@@ -545,7 +554,7 @@ public final class Keyspace {
     private UsedKey use(Bytes storedKey) {
         UsedKey used = find(storedKey);
         if (used == null) {
-            used = new UsedKey(storedKey);
+            used = (usedKeys.isEmpty() && budget.isShort() ? firstKey : new UsedKey()).reset(storedKey);
             // A command may go on to its last argument, but a stopped long request must not grow.
             if (budget.isShort() || budget.retain(UsedKey.HEAP_BYTES + (long) storedKey.length())) {
                 remember(used);

@@ -20,7 +20,7 @@ public final class UsedKey {
 
     private static final Lifetime KEEP = new Lifetime.Keep();
 
-    final Bytes storedKey;
+    Bytes storedKey = Bytes.EMPTY;
     boolean isRead;
     boolean existed;
     boolean wasCollection;
@@ -34,8 +34,20 @@ public final class UsedKey {
 
     Lifetime lifetime = KEEP;
 
-    UsedKey(Bytes storedKey) {
-        this.storedKey = storedKey;
+    UsedKey() {}
+
+    /** Starts over with a key that has been neither read nor changed. */
+    UsedKey reset(Bytes key) {
+        storedKey = key;
+        isRead = false;
+        existed = false;
+        wasCollection = false;
+        expiresBeforeMillis = Record.NEVER;
+        isChanged = false;
+        replacedId = null;
+        value = null;
+        lifetime = KEEP;
+        return this;
     }
 
     public Bytes storedKey() {

@@ -80,6 +80,7 @@ public final class ReplicaRoles implements Replica.Role {
         return Optional.ofNullable(leader);
     }
 
+    @Override
     public boolean leads() {
         return leader != null;
     }
@@ -183,6 +184,9 @@ public final class ReplicaRoles implements Replica.Role {
         } else if (context.isRegistered() && !replica.isCorrupted()) {
             // Bounded reads need the table. Until registration, the store may hold a dropped replica.
             replica.transactions().load();
+        }
+        if (entry.plain() != null) {
+            return;
         }
         for (Change change : entry.changes()) {
             if (change instanceof Change.Checksum checksum) {

@@ -1,20 +1,20 @@
 package io.quorate.core.replica;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** The replicas that a worker holds, by partition. */
 public final class Replicas {
     private final TreeMap<Integer, ReplicaRoles> byPartition = new TreeMap<>();
 
-    /** The same replicas in an array indexed by partition, because every message needs a lookup. */
-    private @Nullable ReplicaRoles[] byIndex = {};
+    /** The same replicas indexed by partition, because every message needs a lookup. */
+    private final List<Optional<ReplicaRoles>> byIndex = new ArrayList<>();
 
     public Optional<ReplicaRoles> find(int partition) {
-        return partition < byIndex.length ? Optional.ofNullable(byIndex[partition]) : Optional.empty();
+        return partition < byIndex.size() ? byIndex.get(partition) : Optional.empty();
     }
 
     public Collection<ReplicaRoles> all() {
@@ -23,13 +23,15 @@ public final class Replicas {
 
     public void add(ReplicaRoles replica) {
         byPartition.put(replica.partition, replica);
-        byIndex = Arrays.copyOf(byIndex, Math.max(byIndex.length, replica.partition + 1));
-        byIndex[replica.partition] = replica;
+        while (byIndex.size() <= replica.partition) {
+            byIndex.add(Optional.empty());
+        }
+        byIndex.set(replica.partition, Optional.of(replica));
     }
 
     public void remove(int partition) {
         if (byPartition.remove(partition) != null) {
-            byIndex[partition] = null;
+            byIndex.set(partition, Optional.empty());
         }
     }
 }

@@ -131,6 +131,9 @@ public final class ByteReader {
     /** Reads a count, then that many elements. */
     public <T> List<T> list(int max, int minBytesEach, Function<ByteReader, T> element) {
         int count = count(max, minBytesEach);
+        if (count <= 1) {
+            return count == 0 ? List.of() : List.of(element.apply(this));
+        }
         List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             elements.add(element.apply(this));
@@ -204,7 +207,26 @@ public final class ByteReader {
 
     /** Returns a view of the bytes read since that position. */
     Bytes since(int start) {
-        return input.view(start, position);
+        return between(start, position);
+    }
+
+    Bytes between(int start, int end) {
+        return input.view(start, end);
+    }
+
+    void copySince(int start, ByteWriter writer) {
+        writer.raw(input, start, position);
+    }
+
+    void rewind(int earlier) {
+        position = earlier;
+    }
+
+    /** Skips a byte string of an input without fragments; returns its length. */
+    int skipBytes(int max) {
+        int length = count(max, 1);
+        position += length;
+        return length;
     }
 
     public int remaining() {

@@ -8,6 +8,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.RandomAccess;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -29,6 +31,7 @@ public final class ByteWriter {
 
     private final int maxBytes;
     private byte[] buffer;
+    private @Nullable ByteBuffer readOnly;
     private int size;
     private @Nullable Consumer<Bytes> fragments;
 
@@ -130,8 +133,12 @@ public final class ByteWriter {
     /** Writes the count, then each element. */
     public <T> void list(Collection<T> elements, int max, BiConsumer<ByteWriter, T> element) {
         count(elements.size(), max);
-        for (T each : elements) {
-            element.accept(this, each);
+        if (elements instanceof List<T> list && elements instanceof RandomAccess) {
+            for (int index = 0; index < list.size(); index++) {
+                element.accept(this, list.get(index));
+            }
+        } else {
+            elements.forEach(each -> element.accept(this, each));
         }
     }
 
@@ -145,13 +152,17 @@ public final class ByteWriter {
     public void raw(Bytes bytes) {
         if (bytes.length() > maxBytes && fragments != null) {
             for (int from = 0; from < bytes.length(); from += maxBytes) {
-                raw(bytes.view(from, Math.min(bytes.length(), from + maxBytes)));
+                raw(bytes, from, Math.min(bytes.length(), from + maxBytes));
             }
             return;
         }
-        reserve(bytes.length());
-        bytes.copyTo(buffer, size);
-        size += bytes.length();
+        raw(bytes, 0, bytes.length());
+    }
+
+    void raw(Bytes bytes, int from, int to) {
+        reserve(to - from);
+        bytes.copyTo(from, to, buffer, size);
+        size += to - from;
     }
 
     /** Writes the length in bytes, then the text in UTF-8. An unpaired surrogate becomes a question mark. */
@@ -195,6 +206,7 @@ public final class ByteWriter {
         size = 0;
         if (buffer.length > RETAINED_BYTES) {
             buffer = new byte[INITIAL_BYTES];
+            readOnly = null;
         }
     }
 
@@ -216,13 +228,17 @@ public final class ByteWriter {
         return Arrays.copyOf(buffer, size);
     }
 
-    /** Returns a read-only view of the written bytes, valid until the next write or {@link #clear}. */
+    /** Returns a read-only view of the written bytes, valid until the next use of this writer. */
     public ByteBuffer asBuffer() {
-        return ByteBuffer.wrap(buffer, 0, size).asReadOnlyBuffer();
+        if (readOnly == null) {
+            readOnly = ByteBuffer.wrap(buffer).asReadOnlyBuffer();
+        }
+        return readOnly.clear().limit(size);
     }
 
-    public void copyTo(byte[] target, int offset) {
-        System.arraycopy(buffer, 0, target, offset, size);
+    /** Returns the written bytes without copying. They are valid until the next write or {@link #clear}. */
+    public Bytes view() {
+        return Bytes.wrap(buffer, 0, size);
     }
 
     public void putTo(ByteBuffer target) {
@@ -249,6 +265,7 @@ public final class ByteWriter {
             throw new IllegalStateException(
                     "encoding of " + ((long) size + bytes) + " bytes exceeds the limit of " + maxBytes);
         }
+        readOnly = null;
         long doubled = Math.max(2L * buffer.length, INITIAL_BYTES);
         buffer = Arrays.copyOf(buffer, (int) Math.min(maxBytes, Math.max(doubled, (long) size + bytes)));
     }

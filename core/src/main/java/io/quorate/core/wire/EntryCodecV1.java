@@ -12,6 +12,7 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.SystemKeys;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a log entry, identically in the shared log and in an append. This is on the hot path, so it is written by
@@ -31,20 +32,20 @@ import java.util.List;
 public final class EntryCodecV1 {
     static final int MIN_BYTES = 6;
 
-    private static final int PUT = 1;
-    private static final int DELETE = 2;
+    static final int PUT = 1;
+    static final int DELETE = 2;
     private static final int BARRIER = 3;
     private static final int CHECKSUM = 4;
     private static final int EXPIRE = 5;
     private static final int RECORD_OUTCOME = 6;
     private static final int TIME = 7;
-    private static final int RENEW_SESSION = 8;
+    static final int RENEW_SESSION = 8;
     private static final int CLEAR = 9;
     private static final int CLOCK_OFFSET = 10;
     private static final int PUBLISH = 11;
     private static final int CLEAR_RANGES = 12;
-    private static final int PUT_PAGE = 13;
-    private static final int DELETE_PAGE = 14;
+    static final int PUT_PAGE = 13;
+    static final int DELETE_PAGE = 14;
     private static final int PUT_PREPARED = 15;
 
     /** Two for each Redis database. */
@@ -129,34 +130,70 @@ public final class EntryCodecV1 {
         }
     }
 
+    public static Bytes encode(Entry entry) {
+        Bytes cached = entry.encoding();
+        if (cached != null) {
+            return cached;
+        }
+        ByteWriter writer = new ByteWriter(Math.toIntExact(upperBoundBytes(entry)), WireLimits.MAX_ENCODED_BYTES);
+        writeFields(writer, entry);
+        return writer.view();
+    }
+
+    /** Validates an entry. Its encoding, and the keys and values that it sets, are views of the input. */
     public static Entry read(ByteReader reader) {
         int start = reader.position();
-        Entry entry = readFields(reader);
-        if (isWorthCaching(entry, reader.position() - start)) {
-            entry.cacheEncoding(reader.since(start));
-        }
+        Entry entry = readFields(reader, true);
+        entry.cacheEncoding(reader.since(start));
         return entry;
     }
 
-    private static Entry readFields(ByteReader reader) {
+    private static List<Change> decodeChanges(Bytes encoding) {
+        return readFields(new ByteReader(encoding), false).changes();
+    }
+
+    /** @param isLazy whether {@link PlainChanges} are only validated */
+    private static Entry readFields(ByteReader reader, boolean isLazy) {
         long term = reader.nonNegative();
         long index = reader.nonNegative();
         long previousTerm = reader.below(term);
         long logTimeMillis = reader.zigzag();
         long commitIndex = reader.below(index);
         int count = reader.count(WireLimits.MAX_CHANGES, MIN_CHANGE_BYTES);
+        ClockOffset offset = readOffset(reader, count);
+        count -= offset.isNone() ? 0 : 1;
+        Entry.Plain plain = isLazy ? skipPlain(reader, count) : null;
+        if (plain != null) {
+            return new Entry(term, index, previousTerm, logTimeMillis, offset, commitIndex, plain);
+        }
         List<Change> changes = new ArrayList<>(count);
         Revision revision = new Revision(term, index);
-        ClockOffset offset = ClockOffset.NONE;
-        for (int i = 0; i < count; i++) {
-            int kind = reader.u8();
-            if (i == 0 && kind == CLOCK_OFFSET) {
-                offset = ClusterCodecV1.readClockOffset(reader);
-            } else {
-                changes.add(readChange(reader, kind, revision, logTimeMillis));
-            }
+        while (changes.size() < count) {
+            changes.add(readChange(reader, reader.u8(), revision, logTimeMillis));
         }
         return new Entry(term, index, previousTerm, logTimeMillis, offset, commitIndex, changes);
+    }
+
+    static ClockOffset readOffset(ByteReader reader, int count) {
+        int start = reader.position();
+        if (count > 0 && reader.u8() == CLOCK_OFFSET) {
+            return ClusterCodecV1.readClockOffset(reader);
+        }
+        reader.rewind(start);
+        return ClockOffset.NONE;
+    }
+
+    /** Skips the changes if all of them are plain. */
+    private static Entry.@Nullable Plain skipPlain(ByteReader reader, int count) {
+        int start = reader.position();
+        int dataBytes = 0;
+        for (PlainChanges cursor = new PlainChanges(reader, count); cursor.hasNext(); dataBytes += cursor.dataBytes()) {
+            if (!cursor.next()) {
+                reader.rewind(start);
+                return null;
+            }
+        }
+        return new Entry.Plain(count, dataBytes, EntryCodecV1::decodeChanges);
     }
 
     private static void writeChange(ByteWriter writer, Entry entry, Change change) {
@@ -251,7 +288,7 @@ public final class EntryCodecV1 {
     private static Change readChange(ByteReader reader, int kind, Revision revision, long logTimeMillis) {
         return switch (kind) {
             case PUT ->
-                new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+                new Change.Put(KeyCodecV1.view(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, true));
             case PUT_PREPARED -> {
                 Revision intent = OutcomeCodecV1.readRevision(reader);
                 if (intent.index() >= revision.index()) {
@@ -261,13 +298,15 @@ public final class EntryCodecV1 {
             }
             case DELETE -> new Change.Delete(KeyCodecV1.read(reader));
             case PUT_PAGE ->
-                new Change.PutPage(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+                new Change.PutPage(
+                        KeyCodecV1.view(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, true));
             case DELETE_PAGE -> new Change.DeletePage(KeyCodecV1.read(reader));
             case EXPIRE -> new Change.Expire(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader));
             case RECORD_OUTCOME ->
-                new Change.RecordOutcome(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+                new Change.RecordOutcome(
+                        readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, false));
             case RENEW_SESSION ->
-                new Change.PutSystem(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+                new Change.PutSystem(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, false));
             case PUBLISH -> new Change.Publish(RedisCodecV1.readPublication(reader));
             case TIME -> new Change.Time();
             case BARRIER -> new Change.Barrier();

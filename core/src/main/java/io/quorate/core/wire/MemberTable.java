@@ -20,8 +20,11 @@ public final class MemberTable {
     private static final int IN_FULL = 0;
     private static final int MIN_MEMBER_BYTES = 17;
 
-    private final List<Member> members = new ArrayList<>();
-    private final Map<Member, Integer> indices = new LinkedHashMap<>();
+    private final List<Member> members = new ArrayList<>(1);
+
+    /** Created for the second member, because most messages have one. */
+    private Map<Member, Integer> indices = Map.of();
+
     private @Nullable Member last;
     private int lastIndex;
 
@@ -65,10 +68,11 @@ public final class MemberTable {
 
     private int intern(Member member) {
         if (!member.equals(last)) {
-            Integer index = indices.get(member);
-            if (index == null) {
-                index = members.size();
-                indices.put(member, index);
+            if (members.size() == 1) {
+                indices = new LinkedHashMap<>(Map.of(members.getFirst(), 0));
+            }
+            int index = members.isEmpty() ? 0 : indices.computeIfAbsent(member, _ -> members.size());
+            if (index == members.size()) {
                 members.add(member);
             }
             last = member;

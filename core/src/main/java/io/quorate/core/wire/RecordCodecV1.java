@@ -19,7 +19,7 @@ public final class RecordCodecV1 {
     static final int VERSION = 1;
     static final int MIN_BODY_BYTES = 3;
 
-    private static final int EXPIRES = 1 << 6;
+    static final int EXPIRES = 1 << 6;
     private static final int ORIGIN = 1 << 7;
     private static final int VALUE_HEAD = (1 << ValueCodecV1.HEAD_BITS) - 1;
     private static final int FIXED_BYTES = 64;
@@ -27,13 +27,19 @@ public final class RecordCodecV1 {
     private RecordCodecV1() {}
 
     public static Bytes encode(Record record) {
-        return Bytes.wrap(toArray(record));
-    }
 
-    public static byte[] toArray(Record record) {
         ByteWriter writer = new ByteWriter(FIXED_BYTES + record.value().bytes().length(), WireLimits.MAX_ENCODED_BYTES);
         write(writer, record);
-        return writer.toArray();
+        return writer.view();
+    }
+
+    /** Reads only the expiry time of an encoded record. */
+    public static long expiresMillis(Bytes encoded) {
+        ByteReader reader = new ByteReader(encoded);
+        reader.version("a record", VERSION);
+        reader.nonNegative();
+        reader.nonNegative();
+        return (reader.u8() & EXPIRES) == 0 ? Record.NEVER : reader.zigzag() + reader.zigzag();
     }
 
     public static Record decode(Bytes encoded) {
@@ -44,16 +50,20 @@ public final class RecordCodecV1 {
     }
 
     public static void write(ByteWriter writer, Record record) {
-        writer.u8(VERSION);
-        writer.nonNegative(record.revision().term());
-        writer.nonNegative(record.revision().index());
+        writeHeader(writer, record.revision().term(), record.revision().index());
         writeBody(writer, record, 0);
+    }
+
+    static void writeHeader(ByteWriter writer, long term, long index) {
+        writer.u8(VERSION);
+        writer.nonNegative(term);
+        writer.nonNegative(index);
     }
 
     public static Record read(ByteReader reader) {
         reader.version("a record", VERSION);
         Revision revision = new Revision(reader.nonNegative(), reader.nonNegative());
-        return readBody(reader, revision, 0);
+        return readBody(reader, revision, 0, false);
     }
 
     /** @param baseMillis a time known to the reader, relative to which the modification time is written */
@@ -72,7 +82,8 @@ public final class RecordCodecV1 {
         ValueCodecV1.writeBody(writer, record.value(), valueHead);
     }
 
-    static Record readBody(ByteReader reader, Revision revision, long baseMillis) {
+    /** @param asView whether the value is a view of the input */
+    static Record readBody(ByteReader reader, Revision revision, long baseMillis, boolean asView) {
         int head = reader.u8();
         if ((head & ~(EXPIRES | ORIGIN | VALUE_HEAD)) != 0) {
             throw reader.unknown("record head", head);
@@ -80,7 +91,7 @@ public final class RecordCodecV1 {
         long modifiedMillis = baseMillis + reader.zigzag();
         long expiresMillis = (head & EXPIRES) == 0 ? Record.NEVER : modifiedMillis + reader.zigzag();
         String origin = (head & ORIGIN) == 0 ? "" : reader.text(WireLimits.MAX_NAME_BYTES);
-        Value value = ValueCodecV1.readBody(reader, head & VALUE_HEAD);
+        Value value = ValueCodecV1.readBody(reader, head & VALUE_HEAD, asView);
         return new Record(value, revision, modifiedMillis, expiresMillis, origin);
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.RetryRecord;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,8 @@ public final class RedisCodecV1 {
     private static final List<RedisBatch.Wait.Step> STEPS = List.of(RedisBatch.Wait.Step.values());
     private static final int MAX = WireLimits.MAX_FRAGMENTED_BYTES;
 
+    private static final Bytes OK = Bytes.utf8("OK");
+
     private RedisCodecV1() {}
 
     static void writeRequest(ByteWriter writer, RedisBatch request) {
@@ -65,10 +68,10 @@ public final class RedisCodecV1 {
         writer.nonNegative(request.maxValueBytes());
         writer.u8((request.writes() ? WRITES : 0) | (request.spansPartitions() ? SPANS_PARTITIONS : 0));
         writer.list(request.atomicCommands(), RedisBatch.MAX_COMMANDS, RedisCodecV1::writeAtomicCommand);
-        writer.list(request.scripts(), MAX, (_, script) -> {
-            writer.bytes(script.sha1(), MAX);
-            writer.flag(script.source().isPresent());
-            script.source().ifPresent(source -> writer.bytes(source, MAX));
+        writer.list(request.scripts(), MAX, (out, script) -> {
+            out.bytes(script.sha1(), MAX);
+            out.flag(script.source().isPresent());
+            script.source().ifPresent(source -> out.bytes(source, MAX));
         });
         writePredecessor(writer, request.after());
         writer.flag(request.attempt().isPresent());
@@ -93,7 +96,7 @@ public final class RedisCodecV1 {
         int maxValueBytes = reader.nonNegativeInt();
         int flags = reader.u8();
         boolean spans = (flags & SPANS_PARTITIONS) != 0;
-        List<AtomicCommand> atomicCommands = reader.list(RedisBatch.MAX_COMMANDS, 1, RedisCodecV1::readAtomicCommand);
+        List<AtomicCommand> atomicCommands = readAtomicCommands(reader);
         if (!Partitioning.isValid(partitions)
                 || database >= Databases.COUNT
                 || atomicCommands.isEmpty()
@@ -111,8 +114,8 @@ public final class RedisCodecV1 {
                 reader.list(
                         MAX,
                         1,
-                        _ -> new RedisBatch.Script(
-                                reader.bytes(MAX), reader.flag() ? Optional.of(reader.bytes(MAX)) : Optional.empty())),
+                        in -> new RedisBatch.Script(
+                                in.bytes(MAX), in.flag() ? Optional.of(in.bytes(MAX)) : Optional.empty())),
                 readPredecessor(reader),
                 reader.flag()
                         ? Optional.of(new RedisBatch.Attempt(
@@ -134,8 +137,8 @@ public final class RedisCodecV1 {
 
     private static void writeAtomicCommand(ByteWriter writer, AtomicCommand atomicCommand) {
         writer.flag(atomicCommand.isTransaction());
-        if (!atomicCommand.isTransaction()) {
-            writeCommand(writer, atomicCommand.commands().getFirst());
+        if (atomicCommand instanceof Arguments command) {
+            writeCommand(writer, command);
             return;
         }
         writer.list(atomicCommand.commands(), MAX, RedisCodecV1::writeCommand);
@@ -145,11 +148,17 @@ public final class RedisCodecV1 {
         });
     }
 
-    private static AtomicCommand readAtomicCommand(ByteReader reader) {
-        if (!reader.flag()) {
-            return readCommand(reader);
+    private static List<AtomicCommand> readAtomicCommands(ByteReader reader) {
+        AtomicCommand[] all = new AtomicCommand[reader.count(RedisBatch.MAX_COMMANDS, 1)];
+        for (int index = 0; index < all.length; index++) {
+            Bytes lastName = index > 0 && all[index - 1] instanceof Arguments last ? last.at(0) : Bytes.EMPTY;
+            all[index] = reader.flag() ? readTransaction(reader) : readCommand(reader, lastName);
         }
-        List<Arguments> commands = reader.list(MAX, 1, RedisCodecV1::readCommand);
+        return Arrays.asList(all);
+    }
+
+    private static AtomicCommand readTransaction(ByteReader reader) {
+        List<Arguments> commands = reader.list(MAX, 1, in -> readCommand(in, Bytes.EMPTY));
         Map<Bytes, Revision> watched = new LinkedHashMap<>();
         for (int left = reader.count(MAX, 1); left > 0; left--) {
             watched.put(KeyCodecV1.read(reader), OutcomeCodecV1.readRevision(reader));
@@ -158,15 +167,26 @@ public final class RedisCodecV1 {
     }
 
     private static void writeCommand(ByteWriter writer, Arguments command) {
-        writer.list(command.argv(), MAX, (out, argument) -> out.bytes(argument, MAX));
+        writer.count(command.count(), MAX);
+        for (int index = 0; index < command.count(); index++) {
+            writer.bytes(command.at(index), MAX);
+        }
     }
 
-    private static Arguments readCommand(ByteReader reader) {
-        List<Bytes> argv = reader.list(MAX, 1, in -> in.bytes(MAX));
-        if (argv.isEmpty()) {
+    private static Arguments readCommand(ByteReader reader, Bytes likelyName) {
+        int count = reader.count(MAX, 1);
+        if (count == 0) {
             throw reader.malformed("empty command");
         }
-        return new Arguments(argv);
+        Bytes name = reader.skip(likelyName) ? likelyName : reader.shared(MAX);
+        if (count == 2) {
+            return new Arguments(List.of(name, reader.shared(MAX)));
+        }
+        Bytes[] argv = new Bytes[count];
+        for (int index = 0; index < count; index++) {
+            argv[index] = index == 0 ? name : reader.shared(MAX);
+        }
+        return new Arguments(Arrays.asList(argv));
     }
 
     static void writePublication(ByteWriter writer, Publication publication) {
@@ -246,20 +266,29 @@ public final class RedisCodecV1 {
                 new RedisOutcome.NotServed(OutcomeCodecV1.readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
             case UNKNOWN -> new RedisOutcome.Unknown();
             case SCRIPT_MISSING -> new RedisOutcome.ScriptMissing();
-            case BLOCKED -> new RedisOutcome.Blocked(reader.nonNegative(), readCommand(reader), reader.flag());
+            case BLOCKED ->
+                new RedisOutcome.Blocked(reader.nonNegative(), readCommand(reader, Bytes.EMPTY), reader.flag());
             case WOKEN -> new RedisOutcome.Woken();
             default -> throw reader.unknown("Redis outcome kind", kind);
         };
     }
 
     public static Bytes encode(RetryRecord session) {
-        ByteWriter writer = new ByteWriter(Reply.HEADER_BYTES * 2, MAX);
+        ByteWriter writer = new ByteWriter(
+                Reply.HEADER_BYTES + Integer.BYTES * session.replies().size(), MAX);
         writer.u8(VERSION);
         writer.nonNegative(session.sequence());
         writer.flag(session.isLast());
         writer.flag(session.hasPublished());
         writer.list(session.replies(), MAX, RedisCodecV1::writeReply);
-        return writer.finish();
+        return writer.view();
+    }
+
+    /** Reads only the {@link RetryRecord#sequence}. */
+    public static long retrySequence(Bytes encoded) {
+        ByteReader reader = new ByteReader(encoded);
+        reader.version("a slot record", VERSION);
+        return reader.nonNegative();
     }
 
     public static RetryRecord decodeRetryRecord(Bytes encoded) {
@@ -334,13 +363,13 @@ public final class RedisCodecV1 {
         }
         int type = reader.u8();
         return switch (type) {
-            case '+' -> new Reply.Simple(reader.text(MAX));
+            case '+' -> reader.skip(OK) ? Reply.OK : new Reply.Simple(reader.text(MAX));
             case '-' -> new Reply.ErrorReply(reader.text(MAX));
             case '=' -> new Reply.Verbatim(reader.text(MAX));
             case ',' -> new Reply.DoubleReply(reader.text(MAX));
             case '(' -> new Reply.BigNumber(reader.text(MAX));
             case ':' -> new Reply.Int(reader.zigzag());
-            case '$' -> new Reply.Bulk(reader.bytes(MAX));
+            case '$' -> new Reply.Bulk(reader.shared(MAX));
             case '#' -> new Reply.Bool(reader.flag());
             case '_' -> Reply.NULL;
             case '0' -> new Reply.NullArray();

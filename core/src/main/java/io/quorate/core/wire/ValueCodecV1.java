@@ -28,7 +28,7 @@ final class ValueCodecV1 {
     }
 
     static Value read(ByteReader reader) {
-        return readBody(reader, reader.u8());
+        return readBody(reader, reader.u8(), false);
     }
 
     static int head(Value value) {
@@ -39,6 +39,11 @@ final class ValueCodecV1 {
         return form | contentTypeCode(value.contentType()) << 1;
     }
 
+    /** Whether this is a valid head that no content type follows. */
+    static boolean hasCommonType(int head) {
+        return head >> 1 != LITERAL && head >> 1 < FIRST_COLLECTION + CollectionType.ALL.size();
+    }
+
     static void writeBody(ByteWriter writer, Value value, int head) {
         if (head >> 1 == LITERAL) {
             writer.text(value.contentType(), Limits.MAX_CONTENT_TYPE_BYTES);
@@ -46,10 +51,13 @@ final class ValueCodecV1 {
         writer.bytes(value.bytes(), WireLimits.MAX_VALUE_BYTES);
     }
 
-    static Value readBody(ByteReader reader, int head) {
+    static Value readBody(ByteReader reader, int head, boolean asView) {
         ValueForm form = (head & 1) == JSON ? ValueForm.JSON : ValueForm.RAW;
         String contentType = contentType(reader, head >> 1);
-        return new Value(reader.bytes(WireLimits.MAX_VALUE_BYTES), contentType, form);
+        return new Value(
+                asView ? reader.view(WireLimits.MAX_VALUE_BYTES) : reader.bytes(WireLimits.MAX_VALUE_BYTES),
+                contentType,
+                form);
     }
 
     private static int contentTypeCode(String contentType) {

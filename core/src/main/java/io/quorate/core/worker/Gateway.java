@@ -340,7 +340,7 @@ final class Gateway {
             park(request, context.nanos() + RETRY_NANOS);
             return;
         }
-        waiting.remove(request.requestId);
+        unpark(request);
         request.moveTo(new Location.Local(), context.nanos());
         leader.get()
                 .handleRequest(
@@ -350,7 +350,7 @@ final class Gateway {
     }
 
     private void forward(GatewayRequest request, String worker, PartitionRoute route) {
-        waiting.remove(request.requestId);
+        unpark(request);
         request.moveTo(new Location.Forwarded(worker, route.term()), context.nanos());
         request.forwardedNanos = context.nanos();
         if (request.isResent()) {
@@ -392,6 +392,12 @@ final class Gateway {
         } else {
             request.abandonAtNanos = Long.MAX_VALUE;
             park(request, context.nanos() + PartitionLock.RETRY_NANOS + request.transferNanos());
+        }
+    }
+
+    private void unpark(GatewayRequest request) {
+        if (!waiting.isEmpty()) {
+            waiting.remove(request.requestId);
         }
     }
 
@@ -591,7 +597,7 @@ final class Gateway {
                 request.session.ifPresent(session -> sessions.release(batch.partition(), session));
             }
         }
-        waiting.remove(request.requestId);
+        unpark(request);
         deadlines.remove(request.deadline);
     }
 }

@@ -33,6 +33,7 @@ final class GatewayRequest {
         record Forwarded(String worker, long term) implements Location {}
     }
 
+    private static final Location NEW = new Location.Waiting(0);
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long TRANSFER_NANOS_PER_MIB = 100 * Now.NANOS_PER_MILLI;
 
@@ -80,7 +81,7 @@ final class GatewayRequest {
     /** The number of partitions if the request is a write to several of them; otherwise 0. */
     private int spannedOf;
 
-    Location location = new Location.Waiting(0);
+    Location location = NEW;
 
     /** When the request reached its location, and the time that it spent in earlier ones. */
     private long movedNanos;
@@ -196,6 +197,7 @@ final class GatewayRequest {
             return new ClientRequest.Transact(write, spannedOf);
         }
         return request instanceof ClientRequest.Redis(RedisBatch batch)
+                        && (session.isPresent() || !batch.scripts().isEmpty())
                 ? new ClientRequest.Redis(
                         batch.sentAs(session.map(first -> mayBeInLog ? first.retry() : first), isLocal || sendsScripts))
                 : request;

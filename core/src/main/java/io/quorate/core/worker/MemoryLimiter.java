@@ -70,6 +70,7 @@ final class MemoryLimiter {
             }
             held = totals();
         }
+        context.tables.limit(tableBytes, held.tableBytes());
         context.headroom(headroom(held, tableBytes));
         return held;
     }

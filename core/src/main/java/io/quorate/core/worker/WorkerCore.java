@@ -58,7 +58,7 @@ public final class WorkerCore {
     private final WorkerContext context;
     private final Replicas replicas = new Replicas();
     private final Gateway gateway;
-    private final RedisBatchMerger merger;
+
     private final RequestRouter requests;
     private final LocalReads localReads;
     private final DirectiveHandler directives;
@@ -82,7 +82,7 @@ public final class WorkerCore {
         this.reports = new ReplicaReporter(context, replicas);
         this.memory = new MemoryLimiter(context, replicas);
         this.gateway = new Gateway(context, replicas);
-        this.merger = new RedisBatchMerger(context, gateway);
+
         this.localReads = new LocalReads(context, replicas, gateway);
         this.requests = new RequestRouter(context, replicas, gateway, localReads);
         this.checkpoint = new Checkpoint(context, replicas);
@@ -202,7 +202,7 @@ public final class WorkerCore {
         context.at(now);
         switch (request) {
             case ClientRequest.Read read -> localReads.read(requestId, read, deadlineNanos);
-            case ClientRequest.Redis(RedisBatch batch) -> merger.add(requestId, user, batch, deadlineNanos);
+
             default -> gateway.submit(requestId, user, request, deadlineNanos);
         }
     }
@@ -279,7 +279,12 @@ public final class WorkerCore {
     /** A memtable was flushed to the store. */
     public void flushed(int partition, FrozenTable table, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(held -> held.replica().table().flushed(table));
+        replicas.find(partition).ifPresent(held -> {
+            held.replica().table().flushed(table);
+            if (!held.leads()) {
+                held.replica().table().evictFlushed();
+            }
+        });
         checkpoint.flushed(partition, table);
     }
 
@@ -384,7 +389,7 @@ public final class WorkerCore {
     /** Flushes the leaders' batches, and returns the effects since the last call, in order. */
     public List<Effect> endIteration(Now now) {
         context.at(now);
-        merger.flush();
+
         for (WorkerContext.Compared compared : context.takeComparisons()) {
             Optional.ofNullable(pulls.get(compared.comparison())).ifPresent(pull -> pull.ended(compared));
         }

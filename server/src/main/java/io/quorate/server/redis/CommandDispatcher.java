@@ -2,11 +2,11 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.CommandFamily;
 import io.quorate.core.redis.CommandSpec;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.command.BlockingCommand;
@@ -21,7 +21,6 @@ import io.quorate.server.redis.execution.Deliveries;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.protocol.CommandDecoder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -38,39 +37,23 @@ final class CommandDispatcher {
     /** These start an HTTP request, which indicates a cross-protocol attack from a web page. */
     private static final Set<String> HTTP_PREFIXES = Set.of("POST", "HOST:");
 
-    private static final Set<String> ERROR_PREFIXES = Set.of(
-            "CROSSSLOT",
-            "EXECABORT",
-            "LOADING",
-            "MISCONF",
-            "NOAUTH",
-            "NOPERM",
-            "NOPROTO",
-            "NOREPLICAS",
-            "NOSCRIPT",
-            "OOM",
-            "TRYAGAIN",
-            "UNKNOWN",
-            "WRONGPASS",
-            "WRONGTYPE");
-
     private static final Set<String> ALLOWED_BEFORE_AUTH = Set.of("AUTH", "HELLO", "QUIT", "RESET");
 
     private final Cluster cluster;
     private final ClientState client;
     private final Pipeline pipeline;
     private final Deliveries deliveries;
-    private final CommandMeter meter;
+
     private final KeyCalls calls;
     private final Transactions transactions;
     private boolean ended;
 
-    CommandDispatcher(ClientState client, Pipeline pipeline, Deliveries deliveries, CommandMeter meter) {
+    CommandDispatcher(ClientState client, Pipeline pipeline, Deliveries deliveries) {
         this.deliveries = deliveries;
         this.cluster = client.cluster();
         this.client = client;
         this.pipeline = pipeline;
-        this.meter = meter;
+
         this.calls = new KeyCalls(cluster, client, pipeline);
         this.transactions = new Transactions(client, calls, pipeline.queues());
     }
@@ -82,59 +65,58 @@ final class CommandDispatcher {
 
     void dispatch(List<Bytes> args, int bytes) {
         Arguments arguments = new Arguments(args);
-        String name = args.getFirst().length() > RedisLimits.SMALL_BYTES ? "" : arguments.keyword(0);
-        if (HTTP_PREFIXES.contains(name)) {
+        CommandSpec<Preparation> spec = CommandTable.find(arguments.at(0)).orElse(null);
+        String name = spec != null
+                ? spec.name()
+                : arguments.at(0).length() > RedisLimits.SMALL_BYTES ? "" : arguments.keyword(0);
+        if (spec == null && HTTP_PREFIXES.contains(name)) {
             ended = true;
             return;
         }
         client.registry().countCommand();
-        Optional<CommandSpec<Preparation>> spec = CommandTable.find(name);
-        client.recordCommand(spec.map(CommandSpec::name).orElse("NULL"));
-        CommandFamily family = spec.map(CommandSpec::family).orElse(CommandFamily.OTHER);
+        client.recordCommand(spec == null ? "NULL" : name);
         try {
-            if (!ALLOWED_BEFORE_AUTH.contains(name) && !client.permissions().allowsAnything()) {
+            Permissions permissions = client.permissions();
+            if (!permissions.allowsAnything() && !ALLOWED_BEFORE_AUTH.contains(name)) {
                 throw notAllowed(name);
             }
-            if (spec.isEmpty()) {
+            if (spec == null) {
                 throw Errors.unknownCommand(arguments);
             }
-            if (!spec.get().acceptsArity(arguments.count())) {
+            if (!spec.acceptsArity(arguments.count())) {
                 throw Errors.arity(arguments.name());
             }
-            checkSize(spec.get(), arguments, bytes);
+            checkSize(spec, arguments, bytes);
             Optional<Reply> forSubscriber = PubSubCommands.whileSubscribed(arguments, client);
             if (forSubscriber.isPresent()) {
-                reply(family, System.nanoTime(), forSubscriber.get());
+                pipeline.addReply(spec, forSubscriber.get());
                 return;
             }
-            if (client.hasInvalidDatabase() && family.accessesKeys()) {
+            if (client.hasInvalidDatabase() && spec.family().accessesKeys()) {
                 ended = true;
                 throw new CommandException(
                         "ERR the last SELECT failed; nothing was done, and the connection is closed");
             }
-            boolean mayUseAllKeys =
-                    KeyCalls.isLarge(arguments) && client.permissions().canWrite(Databases.prefix(client.database()));
-            if (!mayUseAllKeys && !spec.get().isAllowed(arguments, client.database(), client.permissions())) {
+            if (!spec.isAllowed(arguments, client.database(), permissions)) {
                 throw notAllowed(name);
             }
-            spec.get().checkKeys(arguments, client.database());
-            if (family == CommandFamily.SCRIPT || family == CommandFamily.PUBSUB) {
+            spec.checkKeys(arguments, client.database());
+            if (spec.family() == CommandFamily.SCRIPT || spec.family() == CommandFamily.PUBSUB) {
                 // These involve the other workers, which only the map names.
                 cluster.requirePartitioning();
             }
-            dispatch(family, bytes + args.size() * CommandDecoder.ARGUMENT_BYTES, spec.get(), arguments);
+            run(spec, arguments, bytes + args.size() * CommandDecoder.ARGUMENT_BYTES);
         } catch (CommandException refused) {
             client.transaction().ifPresent(ClientState.Transaction::abort);
-            reply(family, System.nanoTime(), refused.reply());
+            pipeline.addReply(spec, refused.reply());
         }
     }
 
     /** Answers a command that was skipped because of its size. */
     void rejectOversized() {
         client.transaction().ifPresent(ClientState.Transaction::abort);
-        reply(
-                CommandFamily.OTHER,
-                System.nanoTime(),
+        pipeline.addReply(
+                null,
                 Errors.failure("OOM the command needs more than "
                         + client.settings().memory().maxRequestBytes()
                         + " bytes of memory; nothing was changed. Raise CLIENT_MEMORY"));
@@ -163,10 +145,12 @@ final class CommandDispatcher {
         };
     }
 
-    private void dispatch(CommandFamily family, int bytes, CommandSpec<Preparation> spec, Arguments arguments)
-            throws CommandException {
-        long startNanos = System.nanoTime();
+    private void run(CommandSpec<Preparation> spec, Arguments arguments, int bytes) throws CommandException {
         Optional<ClientState.Transaction> transaction = client.transaction();
+        if (transaction.isEmpty() && spec.handler() instanceof Preparation.None && spec.hasOneKey(arguments)) {
+            send(calls.callOnKey(spec, arguments), spec, arguments, bytes);
+            return;
+        }
         Prepared prepared;
         try {
             prepared = spec.handler().of(arguments, client);
@@ -179,73 +163,73 @@ final class CommandDispatcher {
         }
         if (transaction.isPresent()
                 && !(prepared instanceof Prepared.Control || prepared instanceof Prepared.Deferred)) {
-            reply(family, startNanos, transactions.queue(transaction.get(), spec, prepared, arguments));
+            pipeline.addReply(spec, transactions.queue(transaction.get(), spec, prepared, arguments));
             return;
         }
         switch (prepared) {
             case Prepared.Immediate immediate ->
-                reply(family, startNanos, immediate.reply().get());
-            case Prepared.Keyed keyed -> send(keyed, startNanos, bytes);
+                pipeline.addReply(spec, immediate.reply().get());
+            case Prepared.Keyed keyed -> send(keyed, bytes);
             case Prepared.Exclusive(Prepared.Task task) -> {
                 cluster.requirePartitioning();
-                pipeline.addExclusive(
-                        client.protocol(),
-                        bytes,
-                        timed(
-                                spec,
-                                arguments,
-                                callback ->
-                                        task.run(cluster, client.ackTracker(), metered(family, startNanos, callback))));
+                pipeline.runAlone(
+                        pipeline.add(spec, arguments, bytes),
+                        callback -> task.run(cluster, client.ackTracker(), callback));
             }
-            case Prepared.Authentication(int protocol, var work) ->
-                pipeline.addExclusive(protocol, bytes, callback -> work.accept(metered(family, startNanos, callback)));
+            case Prepared.Authentication(int protocol, var work) -> {
+                Pipeline.PendingCommand command = pipeline.add(spec, null, bytes);
+                command.replyIn(protocol);
+                pipeline.runAlone(command, work::accept);
+            }
             case Prepared.Deferred(var work) ->
-                pipeline.addExclusive(
-                        client.protocol(),
-                        bytes,
-                        timed(
-                                spec,
-                                arguments,
-                                callback -> work.accept(resolved ->
-                                        resume(spec, resolved, arguments, metered(family, startNanos, callback)))));
-            case Prepared.Control(Prepared.Action action) -> control(action, spec, arguments, startNanos, bytes);
+                pipeline.runAlone(
+                        pipeline.add(spec, arguments, bytes),
+                        callback -> work.accept(resolved -> resume(spec, resolved, arguments, callback)));
+            case Prepared.Control(Prepared.Action action) -> control(action, spec, arguments, bytes);
         }
     }
 
-    private void send(Prepared.Keyed keyed, long startNanos, int bytes) throws CommandException {
+    private void send(Prepared.Keyed keyed, int bytes) throws CommandException {
         CommandSpec<?> spec = keyed.spec();
         Arguments arguments = keyed.arguments();
+        boolean isWatch = spec.name().equals("WATCH");
+        if (isWatch || !calls.isWhole(keyed)) {
+            Pipeline.Work work = isWatch ? transactions.watch(keyed) : calls.of(keyed);
+            start(pipeline.add(spec, arguments, bytes), work, KeyCalls.isLarge(arguments));
+        } else {
+            send(calls.call(keyed), spec, arguments, bytes);
+        }
+    }
+
+    private void send(Call call, CommandSpec<?> spec, Arguments arguments, int bytes) {
+        Pipeline.PendingCommand command = pipeline.add(spec, arguments, bytes);
         boolean blocks = spec.flags().contains(CommandSpec.BLOCKING)
                 && BlockingCommand.of(arguments).isPresent();
         if (deliveries.covers(client.database(), spec.name())) {
-            Call pop = calls.call(keyed);
             Deliveries.Delivery delivery = deliveries.begin(client.database());
             UnaryOperator<Reply> track = reply -> delivery.replied(pipeline.limited(reply));
             if (blocks) {
-                block(delivery.wrap(pop), track, spec.family(), startNanos, bytes);
+                block(command, delivery.wrap(call), track);
             } else {
-                Pipeline.Work work = callback ->
-                        pipeline.queues().add(delivery.wrap(pop), reply -> callback.accept(track.apply(reply)));
-                send(timed(spec, arguments, work), false, spec.family(), startNanos, bytes);
+                pipeline.queues().add(delivery.wrap(call), reply -> command.accept(track.apply(reply)));
             }
         } else if (blocks) {
-            block(calls.call(keyed), UnaryOperator.identity(), spec.family(), startNanos, bytes);
+            block(command, call, UnaryOperator.identity());
+        } else if (KeyCalls.isLarge(arguments)) {
+            pipeline.runAlone(command, callback -> pipeline.queues().add(call, callback));
         } else {
-            Pipeline.Work work = spec.name().equals("WATCH") ? transactions.watch(keyed) : calls.of(keyed);
-            send(timed(spec, arguments, work), KeyCalls.isLarge(arguments), spec.family(), startNanos, bytes);
+            pipeline.queues().add(call, command);
         }
     }
 
-    /** Adds a command that may wait. The metrics leave out the time for which it does. */
-    private void block(Call call, UnaryOperator<Reply> track, CommandFamily family, long startNanos, int bytes) {
-        pipeline.addExclusive(
-                client.protocol(),
-                bytes,
+    private void block(Pipeline.PendingCommand command, Call call, UnaryOperator<Reply> track) {
+        pipeline.runAlone(
+                command,
                 callback -> client.blocking()
-                        .start(
-                                done -> pipeline.queues().block(call, done),
-                                (reply, waitedNanos) -> metered(family, startNanos + waitedNanos, callback)
-                                        .accept(track.apply(reply))));
+                        .start(done -> pipeline.queues().block(call, done), (reply, waitedNanos) -> {
+                            command.waited(waitedNanos);
+                            callback.accept(track.apply(reply));
+                        }));
     }
 
     /** Continues a deferred command, which is still the only one that runs. */
@@ -266,58 +250,30 @@ final class CommandDispatcher {
         }
     }
 
-    /** Reports the work to the slow log. */
-    private Pipeline.Work timed(CommandSpec<?> spec, Arguments arguments, Pipeline.Work work) {
-        return callback -> work.start(client.registry().slowLog().timed(client, spec, arguments, callback));
-    }
-
-    private void reply(CommandFamily family, long startNanos, Reply reply) {
-        metered(family, startNanos, known -> pipeline.addReply(known, client.protocol()))
-                .accept(reply);
-    }
-
-    private Consumer<Reply> metered(CommandFamily family, long startNanos, Consumer<Reply> callback) {
-        return reply -> {
-            meter.record(family.label(), outcome(reply), System.nanoTime() - startNanos);
-            callback.accept(reply);
-        };
-    }
-
-    /** A script can return any error, so only known prefixes become metric labels. */
-    private static String outcome(Reply reply) {
-        if (!(reply instanceof Reply.ErrorReply(String text))) {
-            return "ok";
-        }
-        String prefix = text.substring(0, Math.max(0, text.indexOf(' ')));
-        return ERROR_PREFIXES.contains(prefix) ? prefix.toLowerCase(Locale.ROOT) : "err";
-    }
-
-    private void send(Pipeline.Work work, boolean isExclusive, CommandFamily family, long startNanos, int bytes) {
+    private void start(Pipeline.PendingCommand command, Pipeline.Work work, boolean isExclusive) {
         if (isExclusive) {
-            pipeline.addExclusive(
-                    client.protocol(), bytes, callback -> work.start(metered(family, startNanos, callback)));
+            pipeline.runAlone(command, work);
         } else {
-            work.start(metered(family, startNanos, pipeline.add(client.protocol(), bytes)));
+            work.start(command);
         }
     }
 
-    private void control(Prepared.Action action, CommandSpec<?> spec, Arguments arguments, long startNanos, int bytes) {
-        CommandFamily family = spec.family();
+    private void control(Prepared.Action action, CommandSpec<?> spec, Arguments arguments, int bytes) {
         switch (action) {
-            case MULTI -> reply(family, startNanos, transactions.begin());
-            case DISCARD -> reply(family, startNanos, transactions.discard());
-            case UNWATCH -> reply(family, startNanos, transactions.unwatch(arguments));
+            case MULTI -> pipeline.addReply(spec, transactions.begin());
+            case DISCARD -> pipeline.addReply(spec, transactions.discard());
+            case UNWATCH -> pipeline.addReply(spec, transactions.unwatch(arguments));
             case EXEC -> {
                 int queuedBytes = Math.toIntExact(client.transactionBytes());
                 boolean isLarge = transactions.isLarge();
-                send(timed(spec, arguments, transactions.exec()), isLarge, family, startNanos, bytes + queuedBytes);
+                start(pipeline.add(spec, arguments, bytes + queuedBytes), transactions.exec(), isLarge);
             }
             case RESET -> {
                 client.reset();
-                reply(family, startNanos, new Reply.Simple("RESET"));
+                pipeline.addReply(spec, new Reply.Simple("RESET"));
             }
             case QUIT -> {
-                reply(family, startNanos, Reply.OK);
+                pipeline.addReply(spec, Reply.OK);
                 ended = true;
             }
         }

@@ -27,8 +27,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +67,7 @@ final class KeyCalls {
     private final ClientState client;
     private final Pipeline pipeline;
     private final PartitionQueues queues;
+    private Call.@Nullable Mode lastMode;
 
     KeyCalls(Cluster cluster, ClientState client, Pipeline pipeline) {
         this.cluster = cluster;
@@ -84,9 +85,7 @@ final class KeyCalls {
     Pipeline.Work of(Prepared.Keyed command) throws CommandException {
         CommandSpec<?> spec = command.spec();
         Arguments arguments = command.arguments();
-        if (spec.span() != CommandSpec.Span.SPLITTABLE
-                || arguments.count() <= 1 + spec.step()
-                || (client.database() > 0 && cluster.acceptsLargeRequests())) {
+        if (isWhole(command)) {
             return whole(command);
         }
         if (spec.step() == 2) {
@@ -101,6 +100,13 @@ final class KeyCalls {
             splitter.add(key);
         }
         return splitter.work();
+    }
+
+    /** Whether the command is certain to be one {@link #call}. */
+    boolean isWhole(Prepared.Keyed command) {
+        return command.spec().span() != CommandSpec.Span.SPLITTABLE
+                || command.arguments().count() <= 1 + command.spec().step()
+                || (client.database() > 0 && cluster.acceptsLargeRequests());
     }
 
     private Pipeline.Work whole(Prepared.Keyed command) throws CommandException {
@@ -135,24 +141,47 @@ final class KeyCalls {
 
     /** Returns the call that runs a command atomically. */
     Call call(Prepared.Keyed command) throws CommandException {
-        AtomicCommand atomicCommand = command.arguments();
-        return call(partitions(List.of(command), Set.of()), List.of(command), () -> atomicCommand);
+        return call(
+                partitions(List.of(command), Set.of()), List.of(command), command.arguments(), Call.NEVER_CANCELLED);
+    }
+
+    /** The same for a command that {@linkplain CommandSpec#hasOneKey has one key}, with less work. */
+    Call callOnKey(CommandSpec<?> spec, Arguments arguments) throws CommandException {
+        int database = client.database();
+        Call.Kind kind = kind(Call.Kind.READ, spec);
+        if (lastMode == null
+                || lastMode.kind() != kind
+                || lastMode.database() != database
+                || !lastMode.caller().equals(client.caller())) {
+            lastMode = new Call.Mode(database, client.caller(), kind, List.of(), false, Call.NEVER_CANCELLED);
+        }
+        Bytes key = database > 0 ? Databases.prefix(database) : arguments.at(spec.firstKey());
+        return new Call(cluster.requirePartitioning().of(key), lastMode, arguments);
+    }
+
+    /** Returns the kind of a call with one more command. */
+    private static Call.Kind kind(Call.Kind before, CommandSpec<?> spec) {
+        if (spec.family() == CommandFamily.PUBSUB) {
+            return Call.Kind.PUBLISH;
+        }
+        if (before == Call.Kind.READ && spec.mayWrite()) {
+            return Call.Kind.WRITE;
+        }
+        return spec.name().equals("WATCH") ? Call.Kind.WATCH : before;
     }
 
     /** Returns the call that runs these commands atomically. */
-    Call call(Set<Integer> partitions, List<Prepared.Keyed> commands, Supplier<AtomicCommand> atomicCommand)
+    Call call(
+            Set<Integer> partitions,
+            List<Prepared.Keyed> commands,
+            AtomicCommand atomicCommand,
+            BooleanSupplier isCancelled)
             throws CommandException {
         Call.Kind kind = Call.Kind.READ;
         List<RedisBatch.Script> scripts = new ArrayList<>(0);
         for (Prepared.Keyed command : commands) {
             command.script().filter(script -> !scripts.contains(script)).ifPresent(scripts::add);
-            if (command.spec().family() == CommandFamily.PUBSUB) {
-                kind = Call.Kind.PUBLISH;
-            } else if (kind == Call.Kind.READ && command.spec().mayWrite()) {
-                kind = Call.Kind.WRITE;
-            } else if (command.spec().name().equals("WATCH")) {
-                kind = Call.Kind.WATCH;
-            }
+            kind = kind(kind, command.spec());
         }
         if (!scripts.isEmpty()
                 && scripts.stream()
@@ -165,12 +194,8 @@ final class KeyCalls {
         }
         return new Call(
                 partitions.iterator().next(),
-                client.database(),
-                client.caller(),
-                kind,
-                scripts,
-                atomicCommand,
-                partitions.size() > 1);
+                new Call.Mode(client.database(), client.caller(), kind, scripts, partitions.size() > 1, isCancelled),
+                atomicCommand);
     }
 
     /**
@@ -272,14 +297,10 @@ final class KeyCalls {
     private void sendNext(Iterator<Part> unsent, Call.Kind kind, ReplyAggregator aggregator) {
         if (unsent.hasNext()) {
             Part part = unsent.next();
-            AtomicCommand atomicCommand = new Arguments(part.args);
             Call call = new Call(
                     part.partition,
-                    client.database(),
-                    client.caller(),
-                    kind,
-                    List.of(),
-                    () -> aggregator.hasFailed() ? AtomicCommand.Multi.EMPTY : atomicCommand);
+                    new Call.Mode(client.database(), client.caller(), kind, List.of(), false, aggregator::hasFailed),
+                    new Arguments(part.args));
             queues.add(call, reply -> {
                 sendNext(unsent, kind, aggregator);
                 aggregator.add(part.indexes, reply);

@@ -1,10 +1,13 @@
 package io.quorate.server.redis;
 
 import io.quorate.core.port.ClientMemory;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandFamily;
+import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.Reply;
-import io.quorate.server.redis.execution.AckTracker;
-import io.quorate.server.redis.execution.Cluster;
+import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.pubsub.Subscriptions;
@@ -28,18 +31,52 @@ final class Pipeline {
         void start(Consumer<Reply> callback);
     }
 
-    /** @param version the RESP version in effect when the command was sent */
-    record Completed(Reply reply, int version, long memoryBytes) {}
+    interface Output {
+        /** @param version the RESP version in effect when the command was sent */
+        void write(Reply reply, int version, long memoryBytes);
+    }
 
-    private static final class PendingCommand {
-        private final int version;
+    /** A command's place among the replies. It takes the reply, and reports it to the metrics and the slow log. */
+    final class PendingCommand implements Consumer<Reply> {
+        private final @Nullable CommandSpec<?> spec;
+        private final short database = (short) client.database();
         private final int bytes;
+        private byte version = (byte) client.protocol();
+        private long startNanos = client.registry().nanos();
+
+        /** Null if the slow log ignores the command. */
+        private final @Nullable Arguments arguments;
+
         private @Nullable Reply reply;
         private long replyBytes;
 
-        PendingCommand(int version, int bytes) {
-            this.version = version;
+        private PendingCommand(@Nullable CommandSpec<?> spec, @Nullable Arguments arguments, int bytes) {
+            this.spec = spec;
+            this.arguments = arguments;
             this.bytes = bytes;
+        }
+
+        void replyIn(int protocol) {
+            version = (byte) protocol;
+        }
+
+        /** Leaves the time for which the command was blocked out of the metrics. */
+        void waited(long nanos) {
+            startNanos += nanos;
+        }
+
+        @Override
+        public void accept(Reply given) {
+            long nanos = client.registry().nanos() - startNanos;
+            meter.record(
+                    (spec == null ? CommandFamily.OTHER : spec.family()).label(), CommandMeter.outcome(given), nanos);
+            if (spec != null && arguments != null) {
+                client.registry().slowLog().record(client, database, spec, arguments, nanos);
+            }
+            long size = Reply.memoryBytes(given);
+            reply = size > maxReplyBytes ? REPLY_TOO_LARGE : given;
+            replyBytes = size > maxReplyBytes ? 0 : size;
+            heldBytes += replyBytes;
         }
     }
 
@@ -47,7 +84,9 @@ final class Pipeline {
     private final long maxReplyBytes;
     private final ClientMemory.Account memory;
     private final BooleanSupplier canStart;
-    private final Consumer<Completed> out;
+    private final ClientState client;
+    private final CommandMeter meter;
+    private final Output out;
     private final PartitionQueues queues;
     private final Deque<PendingCommand> pending = new ArrayDeque<>();
     private @Nullable PendingCommand exclusive;
@@ -68,17 +107,20 @@ final class Pipeline {
      */
     Pipeline(
             RedisLimits limits,
-            Cluster cluster,
-            AckTracker ackTracker,
-            ClientMemory.Account memory,
+            ClientState client,
+            RedisBatchMerger merger,
+            CommandMeter meter,
             BooleanSupplier canStart,
-            Consumer<Completed> out) {
+            Output out) {
+        this.client = client;
+        this.meter = meter;
         this.limits = limits;
-        this.maxReplyBytes = cluster.settings().memory().maxReplyBytes();
-        this.memory = memory;
+        this.maxReplyBytes = client.settings().memory().maxReplyBytes();
+        this.memory = client.memory();
         this.canStart = canStart;
         this.out = out;
-        this.queues = new PartitionQueues(cluster, ackTracker, memory, limits.runningCommands(), this::advance);
+        this.queues = new PartitionQueues(
+                client.cluster(), merger, client.ackTracker(), memory, limits.runningCommands(), this::advance);
     }
 
     /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
@@ -113,23 +155,25 @@ final class Pipeline {
     }
 
     /** Adds a command whose reply is already known. */
-    void addReply(Reply reply, int version) {
-        add(version, 0).accept(reply);
+    void addReply(@Nullable CommandSpec<?> spec, Reply reply) {
+        add(spec, null, 0).accept(reply);
         emit();
     }
 
-    /** Adds a command, and returns the callback for its reply. */
-    Consumer<Reply> add(int version, int bytes) {
-        PendingCommand command = new PendingCommand(version, bytes);
+    /**
+     * @param spec null for an unknown command
+     * @param arguments null to keep the command out of the slow log
+     */
+    PendingCommand add(@Nullable CommandSpec<?> spec, @Nullable Arguments arguments, int bytes) {
+        PendingCommand command = new PendingCommand(spec, arguments, bytes);
         pending.addLast(command);
         waitingBytes += bytes;
-        return reply -> done(command, reply);
+        return command;
     }
 
-    /** Adds a command that runs after all earlier commands and before all later ones. */
-    void addExclusive(int version, int bytes, Work work) {
-        var _ = add(version, bytes);
-        exclusive = pending.getLast();
+    /** Runs the last command after all earlier commands and before all later ones. */
+    void runAlone(PendingCommand command, Work work) {
+        exclusive = command;
         exclusiveWork = work;
         advance();
     }
@@ -162,7 +206,7 @@ final class Pipeline {
                 exclusive = null;
             }
             if (!first.reply.equals(Subscriptions.CONFIRMED)) {
-                out.accept(new Completed(first.reply, first.version, first.replyBytes));
+                out.write(first.reply, first.version, first.replyBytes);
             }
         }
     }
@@ -175,7 +219,7 @@ final class Pipeline {
         }
         exclusiveWork = null;
         work.start(reply -> {
-            done(command, reply);
+            command.accept(reply);
             advance();
         });
         return true;
@@ -184,12 +228,5 @@ final class Pipeline {
     /** Returns what the client will get for a reply. */
     Reply limited(Reply reply) {
         return Reply.memoryBytes(reply) > maxReplyBytes ? REPLY_TOO_LARGE : reply;
-    }
-
-    private void done(PendingCommand command, Reply reply) {
-        long bytes = Reply.memoryBytes(reply);
-        command.reply = bytes > maxReplyBytes ? REPLY_TOO_LARGE : reply;
-        command.replyBytes = bytes > maxReplyBytes ? 0 : bytes;
-        heldBytes += command.replyBytes;
     }
 }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
@@ -18,9 +19,12 @@ import io.quorate.server.redis.protocol.CommandDecoder.Decoded;
 import io.quorate.server.redis.protocol.ReplyBuffer;
 import io.quorate.server.redis.pubsub.Subscriber;
 import io.vertx.core.Context;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -47,7 +51,14 @@ final class RedisConnection implements ClientMemory.Holder {
     /** Ends a blocked command, and is not sent: clients reconnect when a connection closes, but may give up on an error. */
     private static final Reply CLOSING = new Reply.ErrorReply("UNBLOCKED the connection is closing");
 
-    /** What the connections of a worker share. */
+    /** The most that one read from a socket returns. */
+    static final int INPUT_BYTES = 64 << 10;
+
+    /**
+     * What the connections of a worker share.
+     *
+     * @param input holds what a socket has just returned, while it is decoded
+     */
     record Shared(
             WorkerService service,
             RedisSettings settings,
@@ -59,7 +70,9 @@ final class RedisConnection implements ClientMemory.Holder {
 
             CommandPermits permits,
             CommandMeter meter,
-            Redelivery redelivery) {}
+            Redelivery redelivery,
+            RedisBatchMerger merger,
+            ByteBuffer input) {}
 
     private final Shared shared;
     private final NetSocketInternal socket;
@@ -70,6 +83,7 @@ final class RedisConnection implements ClientMemory.Holder {
     private final CommandDispatcher dispatcher;
     private final Deliveries deliveries;
     private final ReplyBuffer out;
+    private final Runnable flusher;
     private boolean flushScheduled;
     private boolean isHeld;
     private boolean writing;
@@ -105,15 +119,17 @@ final class RedisConnection implements ClientMemory.Holder {
                 new Messages());
         this.pipeline = new Pipeline(
                 shared.limits(),
-                client.cluster(),
-                client.ackTracker(),
-                memory,
+                client,
+                shared.merger(),
+                shared.meter(),
                 this::canStart,
-                completed -> writeReply(completed, 1));
+                (reply, version, bytes) -> writeReply(reply, version, bytes, 1));
         this.deliveries = new Deliveries(shared.redelivery());
-        this.dispatcher = new CommandDispatcher(client, pipeline, deliveries, shared.meter());
+        this.dispatcher = new CommandDispatcher(client, pipeline, deliveries);
+        Handler<Void> flush = _ -> flush();
+        this.flusher = () -> ((ContextInternal) shared.context()).dispatch(flush);
         shared.clients().add(client);
-        socket.handler(this::read);
+        this.socket.messageHandler(this::received);
         socket.exceptionHandler(failure -> {
             LOG.debug("A Redis connection failed", failure);
             deliveries.abandon();
@@ -129,15 +145,31 @@ final class RedisConnection implements ClientMemory.Holder {
         socket.end(Buffer.buffer("-" + why + "\r\n"));
     }
 
-    private void read(Buffer chunk) {
+    private void received(Object message) {
+        ByteBuf chunk = (ByteBuf) message;
+        try {
+            read(chunk);
+        } finally {
+            chunk.release();
+        }
+    }
+
+    private void read(ByteBuf chunk) {
         if (!open || closesWhenWritten) {
             return;
         }
         deliveries.confirm();
-        decoder.add(chunk.getBytes());
+        int length = chunk.readableBytes();
+        byte[] input = length <= INPUT_BYTES ? shared.input().array() : new byte[length];
+        chunk.readBytes(input, 0, length);
+        decoder.add(input, length);
         needsMemory = true;
         progressed();
-        processInput();
+        try {
+            processInput();
+        } finally {
+            decoder.detach();
+        }
     }
 
     private void progressed() {
@@ -292,21 +324,21 @@ final class RedisConnection implements ClientMemory.Holder {
 
     /** Closes the connection after the pending replies and a final error. */
     private void end(String why) {
-        pipeline.addReply(new Reply.ErrorReply(why), client.protocol());
+        pipeline.addReply(null, new Reply.ErrorReply(why));
         closesWhenWritten = true;
     }
 
-    private void writeReply(Pipeline.Completed completed, int receivers) {
+    private void writeReply(Reply reply, int version, long memoryBytes, int receivers) {
         if (!open) {
             return;
         }
-        if (completed.reply().equals(CLOSING)) {
+        if (reply.equals(CLOSING)) {
             shared.context().runOnContext(_ -> closeIfDone());
             return;
         }
         updatePermits();
-        out.add(completed.reply(), completed.version(), completed.memoryBytes(), receivers);
-        deliveries.buffered(completed.reply());
+        out.add(reply, version, memoryBytes, receivers);
+        deliveries.buffered(reply);
         scheduleFlush();
         memory.update();
     }
@@ -317,7 +349,7 @@ final class RedisConnection implements ClientMemory.Holder {
         public void push(Reply reply, int receivers) {
             // Further messages would keep a closing connection open.
             if (!closesWhenWritten || !pipeline.isEmpty()) {
-                writeReply(new Pipeline.Completed(reply, client.protocol(), Reply.memoryBytes(reply)), receivers);
+                writeReply(reply, client.protocol(), Reply.memoryBytes(reply), receivers);
             }
         }
 
@@ -342,7 +374,7 @@ final class RedisConnection implements ClientMemory.Holder {
     private void scheduleFlush() {
         if (!flushScheduled && !isHeld && open) {
             flushScheduled = true;
-            shared.context().runOnContext(_ -> flush());
+            socket.channelHandlerContext().executor().execute(flusher);
         }
     }
 

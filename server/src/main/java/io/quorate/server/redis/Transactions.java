@@ -105,7 +105,7 @@ final class Transactions {
             watched.fail();
             throw new CommandException(NO_MEMORY);
         }
-        Call call = calls.call(partitions, List.of(command), () -> atomicCommand);
+        Call call = calls.call(partitions, List.of(command), atomicCommand, Call.NEVER_CANCELLED);
         return callback -> queues.add(call, reply -> {
             if (!(reply instanceof Reply.Array(List<Reply> numbers))) {
                 watched.fail();
@@ -171,8 +171,7 @@ final class Transactions {
         // The WATCH commands that are still in flight add their revisions before this is sent.
         var atomicCommand = AtomicCommand.transaction(
                 keyed.stream().map(Prepared.Keyed::arguments).toList(), watched.revisions());
-        Call call =
-                calls.call(partitions, keyed, () -> watched.hasFailed() ? AtomicCommand.Multi.EMPTY : atomicCommand);
+        Call call = calls.call(partitions, keyed, atomicCommand, watched::hasFailed);
         return callback -> queues.add(call, reply -> {
             if (watched.hasFailed()) {
                 callback.accept(Errors.failure(Errors.ABORTED));

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.delivery.DeliveryTracker;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -21,6 +22,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,7 +88,9 @@ public final class WorkerRedis {
                 new ScanPositions(System::nanoTime, positions),
                 new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
                 meter,
-                new Redelivery(service, settings));
+                new Redelivery(service, settings),
+                new RedisBatchMerger(step -> context.runOnContext(_ -> step.run())),
+                ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 

@@ -16,6 +16,7 @@ import io.quorate.core.cluster.Software;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,14 +32,13 @@ public final class Telemetry implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ConcurrentHashMap<Request, Timer> requests = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<Command, Timer> commands = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Map<String, Timer>> commands = new ConcurrentHashMap<>();
     private final AtomicBoolean scraped = new AtomicBoolean();
 
     /** The labels of a request timer. Their cardinality is bounded, because they never contain a key. */
     private record Request(String route, String method, int status) {}
 
     /** The labels of a command timer. */
-    private record Command(String family, String outcome) {}
 
     /** @param software exported as {@code quorate_build_info} */
     public Telemetry(Software software) {
@@ -82,13 +82,18 @@ public final class Telemetry implements AutoCloseable {
 
     /** Updates {@code quorate_redis_commands_seconds}. */
     public void recordCommand(String family, String outcome, long nanos) {
-        commands.computeIfAbsent(new Command(family, outcome), this::timer).record(nanos, TimeUnit.NANOSECONDS);
+        Map<String, Timer> byOutcome = commands.computeIfAbsent(family, _ -> new ConcurrentHashMap<>());
+        Timer timer = byOutcome.get(outcome);
+        if (timer == null) {
+            timer = byOutcome.computeIfAbsent(outcome, _ -> timer(family, outcome));
+        }
+        timer.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private Timer timer(Command command) {
+    private Timer timer(String family, String outcome) {
         return Timer.builder("quorate.redis.commands")
                 .description("Redis command latency, from arrival to reply.")
-                .tags("family", command.family(), "outcome", command.outcome())
+                .tags("family", family, "outcome", outcome)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }

@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
+import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
@@ -107,16 +108,15 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
         registry.add(client);
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
-                client.cluster(),
-                client.ackTracker(),
-                memory,
-                () -> true,
-                answered -> ReplyWriter.write(answered.reply(), answered.version(), out));
-        dispatcher = new CommandDispatcher(
-                client, pipeline, new Deliveries(new Redelivery(cluster, settings)), (family, outcome, nanos) -> {
+                client,
+                new RedisBatchMerger(Runnable::run),
+                (family, outcome, nanos) -> {
                     metered.add(family + " " + outcome);
                     lastMeteredNanos = nanos;
-                });
+                },
+                () -> true,
+                (reply, version, _) -> ReplyWriter.write(reply, version, out));
+        dispatcher = new CommandDispatcher(client, pipeline, new Deliveries(new Redelivery(cluster, settings)));
     }
 
     /** Sends a space-separated command and returns the {@link #replies}. */

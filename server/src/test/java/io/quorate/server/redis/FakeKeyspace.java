@@ -50,7 +50,7 @@ import io.quorate.core.redis.command.BlockingCommand;
 import io.quorate.core.redis.command.Interpreter;
 import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.ScannedPage;
-import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.replica.table.TableMemory;
 import io.quorate.core.wire.ItemResultsV1;
 import io.quorate.core.wire.RedisCodecV1;
 import java.util.ArrayDeque;
@@ -332,7 +332,7 @@ final class FakeKeyspace implements WorkerService {
             callback.accept(planned);
             return;
         }
-        ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter())
+        ScannedPage page = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory())
                 .range(request.prefix(), request.from(), request.limit())
                 .page(
                         request,

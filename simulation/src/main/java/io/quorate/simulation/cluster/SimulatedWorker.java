@@ -8,12 +8,14 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.liveness.Link;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
+import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Invariant;
@@ -25,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -58,6 +61,7 @@ public final class SimulatedWorker {
     private long iterations;
     private long backlogNanos = Long.MIN_VALUE;
     private @Nullable WorkerCore core;
+    private @Nullable SimulatedConnections connections;
     private @Nullable Map<Integer, RecoveredReplica> recoveredWhileDown;
     private final Deque<Image> images = new ArrayDeque<>();
     private long wakeAt = Long.MAX_VALUE;
@@ -190,6 +194,7 @@ public final class SimulatedWorker {
                 this::disk,
                 () -> (cluster.hasRedisClients() || cluster.hasQueues())
                         && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
+        connections = new SimulatedConnections(core, this::now, this::respond);
         cluster.network.connect(id, this::receive);
         cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {
@@ -378,7 +383,16 @@ public final class SimulatedWorker {
 
     public void request(long requestId, ClientRequest request, long timeoutNanos) {
         time.publish(new Event.RequestReceived(requestId, id, request));
-        submit(running -> running.request(requestId, request, now().monotonicNanos() + timeoutNanos, now()));
+        submit(_ -> connections().request(requestId, request, timeoutNanos));
+    }
+
+    private SimulatedConnections connections() {
+        return Objects.requireNonNull(connections);
+    }
+
+    private void respond(long requestId, ClientReply reply) {
+        time.publish(new Event.ResponseSent(requestId, reply));
+        cluster.observer().onResponse(requestId, reply);
     }
 
     /** Sends a blocking Redis command. */
@@ -403,10 +417,14 @@ public final class SimulatedWorker {
         iterations++;
         boolean hadBacklog = running.diskIsBehind() || maintenance.isLogFull();
         inputs.forEach(input -> input.accept(running));
+        connections().flush();
         List<Effect> effects = running.endIteration(now());
         backlogNanos = hadBacklog || running.diskIsBehind() ? cluster.time.nanos() : backlogNanos;
         cluster.observer().onIterationEnd(this, running);
         effects.forEach(effect -> execute(effect));
+        if (connections().hasUnsent()) {
+            whileAlive(0, () -> submit(_ -> {}));
+        }
         long wake = running.wakeAtNanos();
         if (wake < wakeAt) {
             wakeAt = wake;
@@ -433,13 +451,19 @@ public final class SimulatedWorker {
         });
     }
 
+    /** Followers apply entries from their encodings. */
+    private static Message reencoded(Message message) {
+        return MessageCodecV1.decode(MessageCodecV1.encode(message));
+    }
+
     private void execute(Effect effect) {
         cluster.observer().onEffect(this, effect);
         switch (effect) {
             case Effect.Persist persist -> log.persist(persist);
             case Effect.ReleaseLog release -> disk.release(release.belowSequence());
             case Effect.SendRequest send ->
-                cluster.network.send(id, send.worker(), new Message.ReplicationRequests(List.of(send.request())));
+                cluster.network.send(
+                        id, send.worker(), reencoded(new Message.ReplicationRequests(List.of(send.request()))));
             case Effect.SendReply send ->
                 cluster.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
             case Effect.ReplyToController response -> {
@@ -455,8 +479,7 @@ public final class SimulatedWorker {
                 cluster.network.send(id, reply.worker(), new Message.ForwardReply(reply.reply()));
             case Effect.Respond done -> {
                 retries.answered(done.requestId(), done.reply());
-                time.publish(new Event.ResponseSent(done.requestId(), done.reply()));
-                cluster.observer().onResponse(done.requestId(), done.reply());
+                connections().respond(done.requestId(), done.reply());
             }
             case Effect.Load load -> store.load(load);
             case Effect.Scan scan -> store.scan(scan);

@@ -49,7 +49,8 @@ final class StringCommands {
     private static Reply getAll(Arguments arguments, Keyspace keyspace) throws CommandException {
         List<Reply> values = new ArrayList<>(arguments.count());
         for (Bytes key : arguments.from(1)) {
-            values.add(Values.reply(keyspace, keyspace.stored(key).filter(Keyspace::isString)));
+            values.add(Values.reply(
+                    keyspace, keyspace.stored(key).filter(Keyspace::isString).orElse(null)));
         }
         return new Reply.Array(values);
     }

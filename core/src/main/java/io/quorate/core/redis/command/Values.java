@@ -10,7 +10,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.StoredString;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between stored values and Redis arguments and replies. */
 public final class Values {
@@ -43,12 +43,12 @@ public final class Values {
 
     /** Returns a key's value as a bulk reply, or null if the key does not exist. */
     static Reply reply(Keyspace keyspace, Bytes key) throws CommandException {
-        return reply(keyspace, keyspace.value(key));
+        return reply(keyspace, keyspace.valueOrNull(key));
     }
 
-    static Reply reply(Keyspace keyspace, Optional<Value> stored) throws CommandException {
-        return stored.isEmpty()
+    static Reply reply(Keyspace keyspace, @Nullable Value stored) throws CommandException {
+        return stored == null
                 ? Reply.NULL
-                : new Reply.Bulk(StoredString.load(keyspace, stored.get()).bytes());
+                : new Reply.Bulk(StoredString.load(keyspace, stored).bytes());
     }
 }

@@ -19,6 +19,9 @@ public final class LeaderTerm {
     private final List<Progress> members;
 
     private final Map<Member, Progress> learners = new LinkedHashMap<>();
+    /** What {@link #acknowledged} and {@link #grantedNanos} return, until the next call of either. */
+    private final long[] scratch;
+
     private List<Progress> peers;
     private boolean ended;
 
@@ -32,6 +35,7 @@ public final class LeaderTerm {
                 .map(member -> new Progress(member, false, first))
                 .toList();
         this.peers = members;
+        this.scratch = new long[members.size()];
     }
 
     public long number() {
@@ -118,7 +122,7 @@ public final class LeaderTerm {
 
     /** Returns each other member's match index; -1 if its disk was replaced. */
     public long[] acknowledged() {
-        long[] indexes = new long[members.size()];
+        long[] indexes = scratch;
         for (int i = 0; i < indexes.length; i++) {
             Progress progress = members.get(i);
             indexes[i] = progress.diskReplaced ? -1 : progress.match;
@@ -128,7 +132,7 @@ public final class LeaderTerm {
 
     /** Returns, for each other member, when the last lease request that it granted was sent. */
     public long[] grantedNanos() {
-        long[] nanos = new long[members.size()];
+        long[] nanos = scratch;
         for (int i = 0; i < nanos.length; i++) {
             nanos[i] = members.get(i).grantedNanos;
         }

@@ -52,6 +52,10 @@ public final class Evaluation {
         this.offset = offset;
     }
 
+    public boolean isAt(long index, long millis, ClockOffset clockOffset) {
+        return revision.index() == index && logTimeMillis == millis && offset.equals(clockOffset);
+    }
+
     /** Whether the command is a blind write: its effect does not depend on the current record. */
     public static boolean isBlind(Command command) {
         return switch (command) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log entry that the leader is building. The writes of one event loop iteration become one entry (group commit).
@@ -46,7 +47,7 @@ final class OpenEntry {
     private final long term;
     private final LogClock clock;
     private final UncommittedTail tail = new UncommittedTail();
-    private List<Change> changes = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
     private int bytes;
 
     /** The positions in the open entry of the changes to keys, pages and rows that later ones may replace. */
@@ -62,6 +63,7 @@ final class OpenEntry {
     private long removalIndex;
     private long logTimeMillis;
     private ClockOffset offset = ClockOffset.NONE;
+    private @Nullable Evaluation evaluation;
     private long closedMillis;
     private ClockOffset closedOffset;
 
@@ -236,7 +238,15 @@ final class OpenEntry {
     /** Returns an evaluator for the open entry. */
     Evaluation evaluation() {
         long logTime = logTimeMillis();
-        return new Evaluation(revision(), logTime, offset);
+        if (evaluation == null || !evaluation.isAt(index(), logTime, offset)) {
+            evaluation = new Evaluation(revision(), logTime, offset);
+        }
+        return evaluation;
+    }
+
+    /** The clock offset at the last {@link #logTimeMillis}. */
+    ClockOffset offset() {
+        return offset;
     }
 
     /** Logs the clock offset if it has changed, so that a restart or a backup finds it even in an idle partition. */
@@ -349,7 +359,7 @@ final class OpenEntry {
         log.append(entry, replica.persist(new LogRecord.EntryWritten(replica.partition, entry)));
         closedMillis = logTimeMillis;
         closedOffset = offset;
-        changes = new ArrayList<>();
+        changes.clear();
         replaceableKeys.clear();
         replaceablePages.clear();
         replaceableRows.clear();

@@ -117,7 +117,7 @@ abstract class PipelineRequest implements CommitQueue.Listener {
 
     @Override
     public final void applied() {
-        if (needsLease) {
+        if (needsLease && !leader.lease().confirms(evaluatedNanos)) {
             leader.lease()
                     .confirm(new Lease.PendingResponse(
                             origin,

@@ -21,7 +21,6 @@ import io.quorate.core.wire.RedisCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ final class RedisBatchLog {
     private final OpenEntry openEntry;
     private final WorkerContext context;
     private final RedisBatch request;
-    private final List<Reply> replies = new ArrayList<>();
+    private final List<Reply> replies;
     private long replyBytes;
     private long changedBytes;
 
@@ -62,6 +61,7 @@ final class RedisBatchLog {
         this.openEntry = openEntry;
         this.context = context;
         this.request = request;
+        this.replies = new ArrayList<>(request.atomicCommands().size());
     }
 
     /** Takes the replies of earlier attempts; returns false if the retry session has moved on to a later request. */
@@ -71,19 +71,22 @@ final class RedisBatchLog {
                 && !isLast
                 && recorded < request.atomicCommands().size()) {
             Optional<Record> found = view.read(Space.SYSTEM, recordId());
-            Optional<RetryRecord> retry = found.map(
-                    record -> RedisCodecV1.decodeRetryRecord(record.value().bytes()));
             long sequence = request.attempt().get().sequence();
-            if (retry.isEmpty() || retry.get().sequence() != sequence) {
-                return retry.isEmpty() || retry.get().sequence() < sequence;
+            long stored = found.isEmpty()
+                    ? -1
+                    : RedisCodecV1.retrySequence(found.get().value().bytes());
+            if (stored != sequence) {
+                return stored < sequence;
             }
-            replies.addAll(retry.get().replies());
-            replyBytes += Reply.size(retry.get().replies());
+            RetryRecord retry =
+                    RedisCodecV1.decodeRetryRecord(found.orElseThrow().value().bytes());
+            replies.addAll(retry.replies());
+            replyBytes += Reply.size(retry.replies());
             recordedUpTo(replies.size());
             changed = recorded;
-            isLast = retry.get().isLast();
+            isLast = retry.isLast();
             lastIndex = found.orElseThrow().revision().index();
-            publishedIndex = retry.get().hasPublished() ? lastIndex : publishedIndex;
+            publishedIndex = retry.hasPublished() ? lastIndex : publishedIndex;
         }
         return true;
     }
@@ -127,35 +130,35 @@ final class RedisBatchLog {
             clear(reply, keyspace.cleared());
             return;
         }
-        List<UsedKey> writes = new ArrayList<>(2);
+        int writes = 0;
         boolean conflicts = false;
         for (UsedKey used : keyspace.usedKeys()) {
             if (used.isChanged()) {
-                writes.add(used);
+                writes++;
                 conflicts |= used.changesCollection()
                         ? !openEntry.canMerge(used.storedKey())
                         : openEntry.changes(Space.KEYS, used.storedKey());
             }
         }
-        if (writes.isEmpty() && keyspace.publications().isEmpty()) {
+        if (writes == 0 && keyspace.publications().isEmpty()) {
             add(reply);
             return;
         }
         if (conflicts
-                || !openEntry.hasRoomFor(
-                        writes.size() + keyspace.collectionPages().changes(), keyspace.changedBytes())
+                || !openEntry.hasRoomFor(writes + keyspace.collectionPages().changes(), keyspace.changedBytes())
                 || openEntry.changes(Space.SYSTEM, recordId())) {
             record(changed);
             openEntry.close();
         }
-        writes.forEach(used -> write(used, view));
-        BiConsumer<Bytes, Bytes> writePage = (key, content) -> {
-            if (!view.remote().takePage(key, content)) {
-                openEntry.mergePage(key, content);
+        for (UsedKey used : keyspace.usedKeys()) {
+            if (used.isChanged()) {
+                write(used, view);
             }
-        };
-        keyspace.collectionPages().forEachChange(writePage);
-        keyspace.droppedIds().forEach(id -> writePage.accept(id, Bytes.EMPTY));
+        }
+        if (keyspace.collectionPages().changes() > 0 || !keyspace.droppedIds().isEmpty()) {
+            keyspace.collectionPages().forEachChange((key, content) -> writePage(key, content, view));
+            keyspace.droppedIds().forEach(id -> writePage(id, Bytes.EMPTY, view));
+        }
         for (Publication each : keyspace.publications()) {
             openEntry.add(
                     new Change.Publish(new Publication(each.channel(), each.message(), each.isShard(), predecessor())));
@@ -186,6 +189,12 @@ final class RedisBatchLog {
             openEntry.merge(write.key(), change);
         } else {
             openEntry.add(change);
+        }
+    }
+
+    private void writePage(Bytes key, Bytes content, RequestView view) {
+        if (!view.remote().takePage(key, content)) {
+            openEntry.mergePage(key, content);
         }
     }
 
@@ -227,7 +236,7 @@ final class RedisBatchLog {
         if (end == recorded && !isLast) {
             return;
         }
-        List<Reply> stored = replies.subList(recorded, end);
+        List<Reply> stored = end - recorded == replies.size() ? replies : replies.subList(recorded, end);
         if (replyBytes > StoredReplies.MAX_BYTES) {
             stored = stored.stream().map(StoredReplies::of).toList();
         }

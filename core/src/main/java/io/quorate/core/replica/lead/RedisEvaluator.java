@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +61,12 @@ final class RedisEvaluator {
     /** An atomic command that lacks pages may exceed its budget this often, because each round loads one level of a tree. */
     private static final int MAX_PAGE_ROUNDS = 8;
 
-    private final class PendingBatch extends PipelineRequest {
+    private final class PendingBatch extends PipelineRequest implements RequestView.BlindKeys {
         final RedisBatch request;
         final Interpreter.Scope scope;
         final Interpreter interpreter;
         final RedisScheduler scheduler;
+        AtomicCommand running = AtomicCommand.Multi.EMPTY;
         int rounds;
 
         /** The result, once the request has been evaluated. */
@@ -94,6 +96,11 @@ final class RedisEvaluator {
             this.scope = scope;
             this.interpreter = new Interpreter(context.keyspace, scope);
             this.scheduler = scheduler;
+        }
+
+        @Override
+        public Set<Bytes> blindKeys() {
+            return LeaderCommands.blindKeys(running, request.database());
         }
 
         @Override
@@ -370,7 +377,8 @@ final class RedisEvaluator {
         RedisBatch request = batch.request;
         Interpreter interpreter = batch.interpreter;
         AtomicCommand atomicCommand = log.next();
-        batch.view.omitStrings(() -> LeaderCommands.blindKeys(atomicCommand, request.database()));
+        batch.running = atomicCommand;
+        batch.view.omitStrings(batch);
         Reply reply = interpreter.run(atomicCommand);
         if (batch.waiter != null && BlockingCommand.isNullReply(reply)) {
             batch.resolved = batch.waiter.command.withResolvedIds(keyspace);

@@ -18,6 +18,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.Lookup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,25 +46,35 @@ final class RequestView implements PartitionView {
     /** The concurrent loads of one request. */
     private static final int MAX_LOADS = 64;
 
+    /** After this many reads of the store in a row, the event loop serves other partitions. */
+    private static final int MAX_INLINE_READS = 512;
+
     /** @param isWhole false if the string was omitted, so that a later atomic command may have to read it again */
     private record Loaded(Optional<Record> record, boolean isWhole) {}
+
+    /** Finds the keys whose strings the request does not look at. */
+    interface BlindKeys {
+        Set<Bytes> blindKeys();
+    }
 
     private final Replica replica;
     private final WorkerContext context;
     private final OpenEntry openEntry;
     private final PendingLoads loads;
-    private final Map<StoreKey, Loaded> stored = new LinkedHashMap<>();
-    private final Set<StoreKey> misses = new LinkedHashSet<>();
-    private final Map<ScanRequest, ScannedKeys> pages = new LinkedHashMap<>();
-    private final List<Integer> seeds = new ArrayList<>();
+    // Most requests need none of these, so each is created for its first element.
+    private Map<StoreKey, Loaded> stored = Collections.emptyMap();
+    private Set<StoreKey> misses = Collections.emptySet();
+    private Map<ScanRequest, ScannedKeys> pages = Collections.emptyMap();
+    private List<Integer> seeds = List.of();
     private @Nullable Transaction transaction;
     private RemoteKeys remote = RemoteKeys.NONE;
-    private Supplier<Set<Bytes>> findBlindKeys = Set::of;
+    private BlindKeys findBlindKeys = Set::of;
     private @Nullable Set<Bytes> blindKeys;
     private boolean hasListed;
     private int usedSeeds;
     private @Nullable ScanRequest missedPage;
     private long requiredIndex;
+    private int inlineReads;
     private int loading;
     private long loadedBytes;
     private boolean hasFailed;
@@ -83,14 +93,14 @@ final class RequestView implements PartitionView {
     }
 
     /** Lets the long strings of these keys read as empty, so that they take no memory and no budget. */
-    void omitStrings(Supplier<Set<Bytes>> keys) {
+    void omitStrings(BlindKeys keys) {
         findBlindKeys = keys;
         blindKeys = null;
     }
 
     private boolean isBlind(Bytes key) {
         if (blindKeys == null) {
-            blindKeys = findBlindKeys.get();
+            blindKeys = findBlindKeys.blindKeys();
         }
         return blindKeys.contains(key);
     }
@@ -147,6 +157,7 @@ final class RequestView implements PartitionView {
     @Override
     public int randomSeed() {
         if (usedSeeds == seeds.size()) {
+            seeds = seeds.isEmpty() ? new ArrayList<>(1) : seeds;
             seeds.add(context.redis().randomSeed());
         }
         return seeds.get(usedSeeds++);
@@ -164,9 +175,11 @@ final class RequestView implements PartitionView {
         if (remote.has(key)) {
             return remote.unexpired(key).map(remote.evaluation(key, openEntry.evaluation())::toWallTime);
         }
-        return read(Space.KEYS, key)
-                .filter(record -> !hasExpired(record.expiresMillis()))
-                .map(openEntry.evaluation()::toWallTime);
+        Optional<Record> found = read(Space.KEYS, key);
+        if (found.isEmpty() || hasExpired(found.get().expiresMillis())) {
+            return Optional.empty();
+        }
+        return openEntry.offset().isNone() ? found : found.map(openEntry.offset()::toWallTime);
     }
 
     /** Whether a client key has expired, but is not removed yet. */
@@ -219,17 +232,26 @@ final class RequestView implements PartitionView {
         if (known != null && (known.isWhole() || isBlind(at.key()))) {
             return known.record().map(record -> needed(at.space(), at.key(), record));
         }
-        Optional<RedisEnvironment.Stored> now = loads.isInFlight(at.space(), at.key())
-                ? Optional.empty()
-                : context.redis().readNow(replica.partition, at.space(), at.key());
+        Optional<RedisEnvironment.Stored> now =
+                ++inlineReads > MAX_INLINE_READS || loads.isInFlight(at.space(), at.key())
+                        ? Optional.empty()
+                        : context.redis().readNow(replica.partition, at.space(), at.key());
         if (now.isEmpty()) {
-            misses.add(at);
+            miss(at);
+            return Optional.empty();
         }
-        return now.flatMap(found -> keep(at, found.record()));
+        replica.table().loaded(at.space(), at.key(), now.get().record());
+        return keep(at, now.get().record());
+    }
+
+    private void miss(StoreKey at) {
+        misses = misses.isEmpty() ? new LinkedHashSet<>() : misses;
+        misses.add(at);
     }
 
     private Optional<Record> keep(StoreKey at, Optional<Record> record) {
         Loaded loaded = loaded(at, record);
+        stored = stored.isEmpty() ? new LinkedHashMap<>() : stored;
         stored.put(at, loaded);
         return loaded.record();
     }
@@ -245,7 +267,7 @@ final class RequestView implements PartitionView {
         if (misses.size() < Budget.MAX_KEYS
                 && !stored.containsKey(at)
                 && openEntry.lookup(Space.KEYS, key) instanceof Lookup.NotInMemory) {
-            misses.add(at);
+            miss(at);
         }
     }
 
@@ -272,6 +294,7 @@ final class RequestView implements PartitionView {
      * @param onFailed called instead if a record is unreadable or the replica is dropped
      */
     void load(Runnable onLoaded, Runnable onFailed) {
+        inlineReads = 0;
         usedSeeds = 0;
         // These may have changed since they were loaded, and that change could now be flushed and evicted.
         stored.replaceAll((at, record) -> switch (openEntry.lookup(at.space(), at.key())) {
@@ -292,6 +315,7 @@ final class RequestView implements PartitionView {
                     .scan(
                             request,
                             page -> {
+                                pages = pages.isEmpty() ? new LinkedHashMap<>() : pages;
                                 pages.put(request, new ScannedKeys(request, page, applied));
                                 loadEnded(onLoaded, onFailed);
                             },

@@ -12,13 +12,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key versions in the leader's uncommitted entries. Conditions are evaluated against them before the applied state.
  */
 final class UncommittedTail {
-    private record Version(long index, Optional<Record> record) {}
+    private record Version(long index, @Nullable Record record) {}
 
     private final Map<Bytes, Version> keys = new HashMap<>();
     private final Map<Bytes, Version> ids = new HashMap<>();
@@ -31,14 +31,13 @@ final class UncommittedTail {
     void add(long index, Change change) {
         idempotencyRecords += idempotencyRecords(change);
         switch (change) {
-            case Change.Put put -> put(Space.KEYS, put.key(), index, Optional.of(put.record()));
-            case Change.Delete delete -> put(Space.KEYS, delete.key(), index, Optional.empty());
-            case Change.PutPage put -> put(Space.PAGES, put.key(), index, Optional.of(put.record()));
-            case Change.DeletePage delete -> put(Space.PAGES, delete.key(), index, Optional.empty());
-            case Change.Expire expire -> put(expire.space(), expire.key(), index, Optional.empty());
-            case Change.RecordOutcome recorded ->
-                put(Space.SYSTEM, recorded.id(), index, Optional.of(recorded.record()));
-            case Change.PutSystem renew -> put(Space.SYSTEM, renew.id(), index, Optional.of(renew.record()));
+            case Change.Put put -> put(Space.KEYS, put.key(), index, put.record());
+            case Change.Delete delete -> put(Space.KEYS, delete.key(), index, null);
+            case Change.PutPage put -> put(Space.PAGES, put.key(), index, put.record());
+            case Change.DeletePage delete -> put(Space.PAGES, delete.key(), index, null);
+            case Change.Expire expire -> put(expire.space(), expire.key(), index, null);
+            case Change.RecordOutcome recorded -> put(Space.SYSTEM, recorded.id(), index, recorded.record());
+            case Change.PutSystem renew -> put(Space.SYSTEM, renew.id(), index, renew.record());
             case Change.Clear(KeyRanges cleared) -> {
                 keys.keySet().removeIf(cleared::contains);
                 pages.keySet().removeIf(cleared::contains);
@@ -56,7 +55,7 @@ final class UncommittedTail {
         };
     }
 
-    private void put(Space space, Bytes key, long index, Optional<Record> record) {
+    private void put(Space space, Bytes key, long index, @Nullable Record record) {
         versions(space).put(key, new Version(index, record));
     }
 
@@ -113,6 +112,6 @@ final class UncommittedTail {
         if (version == null) {
             return space.isClientData() && isCleared(key) ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
         }
-        return version.record().<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT);
+        return version.record == null ? Lookup.Absent.ABSENT : new Lookup.Found(version.record);
     }
 }

@@ -54,7 +54,7 @@ public final class Lease implements LeaderComponent {
 
     /** Sends the response as soon as leadership is confirmed. */
     public void confirm(PendingResponse response) {
-        if (confirmedAt() >= response.sinceNanos() || holds()) {
+        if (confirms(response.sinceNanos())) {
             response.respond().run();
         } else {
             waiting.addLast(new Waiting(response, context.nanos()));
@@ -64,8 +64,11 @@ public final class Lease implements LeaderComponent {
         }
     }
 
-    private boolean holds() {
-        return context.rules.leaseHolds(confirmedAt(), context.nanos(), context.settings.leaseNanos());
+    /** Whether a response that was computed at that time may be sent now. */
+    public boolean confirms(long sinceNanos) {
+        long confirmed = confirmedAt();
+        return confirmed >= sinceNanos
+                || context.rules.leaseHolds(confirmed, context.nanos(), context.settings.leaseNanos());
     }
 
     /** Whether the lease is valid at that time. */

@@ -63,6 +63,9 @@ public final class MessageRing {
 
     public static List<Publication> publications(Entry entry) {
         List<Publication> found = List.of();
+        if (entry.plain() != null) {
+            return found;
+        }
         for (Change change : entry.changes()) {
             if (change instanceof Change.Publish(Publication publication)) {
                 found = found.isEmpty() ? new ArrayList<>() : found;

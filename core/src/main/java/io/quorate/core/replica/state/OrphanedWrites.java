@@ -32,7 +32,7 @@ public final class OrphanedWrites {
     }
 
     void applied(Entry entry) {
-        List<Orphan> resolved = byIndex.remove(entry.index());
+        List<Orphan> resolved = byIndex.isEmpty() ? null : byIndex.remove(entry.index());
         if (resolved != null) {
             resolved.forEach(orphan -> resolve(orphan, entry));
         }

@@ -23,7 +23,12 @@ public final class Replica implements WorkerContext.DurabilityListener {
 
         /** Discards applied entries that are no longer needed. */
         void trimLog();
+
+        boolean leads();
     }
+
+    /** Watches read a leader's latest entries. Those of a follower would keep whole messages in memory. */
+    private static final int UNPACKED_AT_LEADER = 4;
 
     public final int partition;
     private final WorkerContext context;
@@ -55,13 +60,14 @@ public final class Replica implements WorkerContext.DurabilityListener {
         this.generation = recovered.generation();
         this.term = recovered.term();
         this.log = recovered.log();
+        log.use(context.tables.pool);
         this.table = new KeyTable(
                 recovered.applied(),
                 recovered.logTimeMillis(),
                 recovered.clockOffset(),
                 recovered.idempotencyRecords(),
                 context.incarnation,
-                context.writer);
+                context.tables);
         this.commitIndex = recovered.applied().index();
         this.store = new StoreQueue(context);
         this.storeReads = new StoreReads(this, context);
@@ -184,9 +190,10 @@ public final class Replica implements WorkerContext.DurabilityListener {
     public void committed(long index) {
         if (index > commitIndex || table.applied().index() < commitIndex) {
             role.trimLog();
-            log.pack(table.applied().index());
+
             commitIndex = Math.max(commitIndex, index);
             applyCommitted();
+            log.pack(table.applied().index() - (role.leads() ? UNPACKED_AT_LEADER : 0));
         }
     }
 
@@ -278,6 +285,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         orphans.skippedThrough(Long.MAX_VALUE);
         messages.reset(commitIndex, context.nanos());
         storeReads.drop();
+        table.close();
         store.finish();
     }
 }

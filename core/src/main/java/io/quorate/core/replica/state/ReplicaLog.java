@@ -1,9 +1,12 @@
 package io.quorate.core.replica.state;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Entry;
 import io.quorate.core.replica.rules.Invariants;
+import io.quorate.core.replica.table.ChunkPool;
 import io.quorate.core.replica.table.EntrySizes;
+import io.quorate.core.wire.EntryCodecV1;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,10 +17,6 @@ import java.util.List;
  * and watches, packed into chunks. The newest entries, which are still being replicated, are not packed.
  */
 public final class ReplicaLog {
-    static final int CHUNK_ENTRIES = 8;
-
-    /** A chunk ends early at this size. */
-    private static final long CHUNK_BYTES = 64 << 10;
 
     private static final int MAX_TERM_ENDS = 8;
 
@@ -26,16 +25,17 @@ public final class ReplicaLog {
     private long durableIndex;
 
     /** The older entries, all of them applied. */
-    private final ChunkRing packed = new ChunkRing();
+    private final List<PackedEntries> packed = new ArrayList<>();
+
+    private ChunkPool pool = new ChunkPool();
 
     private final List<Slot> slots = new ArrayList<>();
     private LogPosition beforeSlots;
     private long offsetBeforeSlots;
 
     /** The position and offset of the last entry. Every message needs them, and the slots are rarely in the CPU's cache. */
-    private long lastTerm;
+    private LogPosition last = LogPosition.START;
 
-    private long lastIndex;
     private long lastOffset;
 
     /**
@@ -50,9 +50,14 @@ public final class ReplicaLog {
         endsAt(base, 0);
     }
 
+    /** Shares the worker's arrays from now on. */
+    void use(ChunkPool shared) {
+        pool = shared;
+    }
+
     private void endsAt(LogPosition position, long offset) {
-        lastTerm = position.term();
-        lastIndex = position.index();
+        last = position;
+
         lastOffset = offset;
     }
 
@@ -61,7 +66,7 @@ public final class ReplicaLog {
     }
 
     public LogPosition last() {
-        return new LogPosition(lastTerm, lastIndex);
+        return last;
     }
 
     /** The last index up to which everything is on this disk. */
@@ -87,7 +92,7 @@ public final class ReplicaLog {
         if (index <= base.index()) {
             return baseOffset;
         }
-        if (index >= lastIndex) {
+        if (index >= last.index()) {
             return lastOffset;
         }
         return isPacked(index) ? chunk(index).offset(index) : slot(index).offset();
@@ -95,7 +100,7 @@ public final class ReplicaLog {
 
     /** Whether the entry at this index is in memory. */
     public boolean holds(long index) {
-        return index > base.index() && index <= lastIndex;
+        return index > base.index() && index <= last.index();
     }
 
     /** The term of the entry at an index from {@link #base} to the last; -1 for any other. */
@@ -106,19 +111,17 @@ public final class ReplicaLog {
         if (!holds(index)) {
             return -1;
         }
-        if (index == lastIndex) {
-            return lastTerm;
+        if (index == last.index()) {
+            return last.term();
         }
-        return isPacked(index)
-                ? chunk(index).last().term()
-                : slot(index).entry().term();
+        return isPacked(index) ? chunk(index).term : slot(index).entry().term();
     }
 
     /** Returns the last entry of each term but the last, from {@code first} on; at most {@link #MAX_TERM_ENDS}. */
     public List<LogPosition> termEnds(long first) {
         List<LogPosition> ends = new ArrayList<>();
         for (long index = Math.max(first, base.index());
-                index < lastIndex && termAt(index) < lastTerm && ends.size() < MAX_TERM_ENDS;
+                index < last.index() && termAt(index) < last.term() && ends.size() < MAX_TERM_ENDS;
                 index++) {
             if (termAt(index) < termAt(index + 1)) {
                 ends.add(new LogPosition(termAt(index), index));
@@ -146,9 +149,12 @@ public final class ReplicaLog {
 
     /** The entries from {@code first} on, up to {@code maxBytes}, but at least one if there is one. */
     public List<Entry> from(long first, long maxBytes) {
+        if (first == last.index()) {
+            return List.of(entryAt(first));
+        }
         List<Entry> entries = new ArrayList<>();
         long before = offset(first - 1);
-        for (long index = first; index <= lastIndex; index++) {
+        for (long index = first; index <= last.index(); index++) {
             if (!entries.isEmpty() && offset(index) - before > maxBytes) {
                 break;
             }
@@ -158,8 +164,8 @@ public final class ReplicaLog {
     }
 
     public void append(Entry entry, long sequence) {
-        Invariants.check(entry.index() == lastIndex + 1, "an entry leaves a gap in the log");
-        Invariants.check(entry.previousTerm() == lastTerm, "an entry's previous term does not match the log");
+        Invariants.check(entry.index() == last.index() + 1, "an entry leaves a gap in the log");
+        Invariants.check(entry.previousTerm() == last.term(), "an entry's previous term does not match the log");
         endsAt(entry.position(), lastOffset + EntrySizes.of(entry));
         slots.add(new Slot(entry, sequence, lastOffset));
     }
@@ -177,7 +183,7 @@ public final class ReplicaLog {
     /** Removes the entries from {@code index} on. */
     public void truncateFrom(long index) {
         Invariants.check(index > beforeSlots.index(), "an applied entry would be truncated");
-        if (index <= lastIndex) {
+        if (index <= last.index()) {
             slots.subList(slotPosition(index), slots.size()).clear();
             if (slots.isEmpty()) {
                 endsAt(beforeSlots, offsetBeforeSlots);
@@ -188,14 +194,15 @@ public final class ReplicaLog {
         durableIndex = Math.min(durableIndex, index - 1);
     }
 
-    /** Discards applied entries, oldest first and in whole chunks, down to {@code retainedBytes}. */
+    /** Discards applied entries, oldest first, down to {@code retainedBytes}. */
     public void trim(long appliedIndex, long retainedBytes) {
-        while (!packed.isEmpty()
-                && lastOffset - packed.firstEndOffset() >= retainedBytes
-                && packed.first().last().index() <= appliedIndex) {
-            baseOffset = packed.firstEndOffset();
-            base = packed.first().last();
-            packed.removeFirst();
+        while (!packed.isEmpty() && bytes() > retainedBytes && base.index() < appliedIndex) {
+            PackedEntries first = packed.getFirst();
+            base = new LogPosition(first.term, base.index() + 1);
+            baseOffset = first.offset(base.index());
+            if (base.index() == first.lastIndex()) {
+                packed.removeFirst().release(pool);
+            }
         }
         while (packed.isEmpty() && !slots.isEmpty() && lastOffset - baseOffset > retainedBytes) {
             Slot oldest = slots.getFirst();
@@ -211,32 +218,20 @@ public final class ReplicaLog {
         durableIndex = Math.max(durableIndex, base.index());
     }
 
-    /** Packs applied entries once there are enough for a chunk. */
+    /** Packs the entries up to an applied one. */
     void pack(long appliedIndex) {
-        int begin = 0;
-        while (slots.size() - begin >= CHUNK_ENTRIES
-                && slots.get(begin + CHUNK_ENTRIES - 1).entry().index() <= appliedIndex) {
-            int end = endOfChunk(begin);
-            packed.add(slots.subList(begin, end));
-            Slot last = slots.get(end - 1);
-            beforeSlots = last.entry().position();
-            offsetBeforeSlots = last.offset();
-            begin = end;
+        int count = Math.clamp(appliedIndex - beforeSlots.index(), 0, slots.size());
+        for (int position = 0; position < count; position++) {
+            Slot slot = slots.get(position);
+            Bytes encoding = EntryCodecV1.encode(slot.entry());
+            beforeSlots = slot.entry().position();
+            offsetBeforeSlots = slot.offset();
+            if (packed.isEmpty() || !packed.getLast().accepts(beforeSlots.term(), encoding)) {
+                packed.add(new PackedEntries(beforeSlots, encoding, bytes(), pool));
+            }
+            packed.getLast().add(encoding, slot.sequence(), slot.offset());
         }
-        slots.subList(0, begin).clear();
-    }
-
-    private int endOfChunk(int begin) {
-        long term = slots.get(begin).entry().term();
-        int end = begin + 1;
-        while (end < begin + CHUNK_ENTRIES
-                && slots.get(end).entry().term() == term
-                && !PackedEntries.isLarge(slots.get(begin).entry())
-                && !PackedEntries.isLarge(slots.get(end).entry())
-                && slots.get(end).offset() - offsetBeforeSlots <= CHUNK_BYTES) {
-            end++;
-        }
-        return end;
+        slots.subList(0, count).clear();
     }
 
     /** Marks records up to {@code sequence} as durable; returns whether the durable index advanced. */
@@ -266,7 +261,16 @@ public final class ReplicaLog {
     }
 
     private PackedEntries chunk(long index) {
-        return packed.containing(index);
+        int low = 0;
+        for (int high = packed.size() - 1; low < high; ) {
+            int middle = (low + high + 1) >>> 1;
+            if (packed.get(middle).firstIndex <= index) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return packed.get(low);
     }
 
     private Slot slot(long index) {
@@ -278,6 +282,6 @@ public final class ReplicaLog {
     }
 
     public List<Entry> lastEntries(int limit) {
-        return from(Math.max(base.index(), lastIndex - limit) + 1, Long.MAX_VALUE);
+        return from(Math.max(base.index(), last.index() - limit) + 1, Long.MAX_VALUE);
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.table.KeyTable;
+import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,9 +40,21 @@ public final class StoreReads {
      */
     public void load(Space space, Bytes key, Consumer<Optional<Record>> onLoaded, Runnable onDropped) {
         long load = context.nextLoad();
-        loads.put(load, new Load(onLoaded, onDropped));
+        boolean wasStored = isStored(space, key);
+        Consumer<Optional<Record>> cache = record -> {
+            // Any later flush or snapshot has waited for the load, so a change would still be in memory.
+            if (wasStored && isStored(space, key)) {
+                replica.table().loaded(space, key, record);
+            }
+        };
+        loads.put(load, new Load(cache.andThen(onLoaded), onDropped));
         replica.store().loadIssued(load);
         context.emit(new Effect.Load(replica.partition, load, space, key));
+    }
+
+    /** Whether the key's current record is the one in the store. */
+    private boolean isStored(Space space, Bytes key) {
+        return !replica.isInstalling() && replica.table().lookup(space, key) instanceof Lookup.NotInMemory;
     }
 
     public void loaded(long load, Optional<Record> record) {

@@ -60,6 +60,9 @@ public final class TransactionTable {
     }
 
     void applied(Entry entry) {
+        if (entry.plain() != null) {
+            return;
+        }
         for (Change change : entry.changes()) {
             if (change instanceof Change.PutSystem(Bytes id, Record record) && SystemKeys.isTransactionId(id)) {
                 put(SystemKeys.transactionRow(id), record);

@@ -15,7 +15,7 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.replica.table.EntrySizes;
-import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.replica.table.TableMemory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -80,8 +80,7 @@ public final class WorkerContext {
     public final TransactionCounts transactions = new TransactionCounts();
     public final PendingReports reports = new PendingReports();
 
-    /** A shared scratch buffer for encoding. */
-    final ByteWriter writer = new ByteWriter();
+    public final TableMemory tables = new TableMemory();
 
     private Optional<Partitioning> partitioning = Optional.empty();
     private final Map<Integer, Revision> horizons = new LinkedHashMap<>();
@@ -89,7 +88,7 @@ public final class WorkerContext {
     private boolean isRegistered;
     private @Nullable Map<Integer, LogPosition> backedUp;
     private RoundId round = RoundId.NONE;
-    private List<Effect> effects = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
     private BitSet touched = new BitSet();
     private final Deque<PendingRecord> pendingRecords = new ArrayDeque<>();
     private long lastSequence;
@@ -230,8 +229,8 @@ public final class WorkerContext {
     }
 
     public List<Effect> drain() {
-        List<Effect> drained = effects;
-        effects = new ArrayList<>();
+        List<Effect> drained = new ArrayList<>(effects);
+        effects.clear();
         return drained;
     }
 

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.replica.rules.Invariants;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -25,7 +24,7 @@ final class ArenaHashTable {
     private static final int MAX_CHUNK_BYTES = 1 << 16;
 
     /** A key and state that take more than this get a chunk of their own. */
-    private static final int LARGE_BYTES = MAX_CHUNK_BYTES / 8;
+    private static final int LARGE_BYTES = MAX_CHUNK_BYTES / 4;
 
     /** Each key is preceded by its length, the length of its state, and the room for that state. */
     private static final int HEADER_BYTES = 3 * Integer.BYTES;
@@ -50,6 +49,7 @@ final class ArenaHashTable {
     private static final long ADDRESS_MASK = (1L << ADDRESS_BITS) - 1;
 
     private final long seed;
+    private final ChunkPool pool;
     private byte[][] chunks = new byte[1][];
     private int chunkCount;
     /** The index, capacity and used length of the chunk being filled. */
@@ -67,7 +67,8 @@ final class ArenaHashTable {
     private volatile long @Nullable [] sorted;
 
     /** @param seed for the hashes */
-    ArenaHashTable(long seed) {
+    ArenaHashTable(long seed, ChunkPool pool) {
+        this.pool = pool;
         this.seed = seed;
     }
 
@@ -75,8 +76,8 @@ final class ArenaHashTable {
         return size;
     }
 
-    /** Stores a copy of the buffer's remaining bytes under the key; returns the bytes that this has added to the table. */
-    int put(Bytes key, ByteBuffer state) {
+    /** Stores a copy of the state under the key; returns the bytes that this has added to the table. */
+    int put(Bytes key, Bytes state) {
         if (2 * size >= slots.length) {
             grow();
         }
@@ -84,8 +85,8 @@ final class ArenaHashTable {
         int slot = find(key, hash);
         boolean isNew = slots[slot] == 0;
         int added = 0;
-        if (isNew || (int) INT.get(chunkOf(slots[slot]), position(slots[slot]) + ROOM_OFFSET) < state.remaining()) {
-            int room = state.remaining() + (isNew ? 0 : state.remaining() / SPARE_DIVISOR);
+        if (isNew || (int) INT.get(chunkOf(slots[slot]), position(slots[slot]) + ROOM_OFFSET) < state.length()) {
+            int room = state.length() + (isNew ? 0 : state.length() / SPARE_DIVISOR);
             added = HEADER_BYTES + key.length() + room;
             size += isNew ? 1 : 0;
             if (sorted != null) {
@@ -100,13 +101,13 @@ final class ArenaHashTable {
         }
         byte[] chunk = chunkOf(slots[slot]);
         int position = position(slots[slot]);
-        INT.set(chunk, position + LENGTH_OFFSET, state.remaining());
-        state.get(state.position(), chunk, position + HEADER_BYTES + key.length(), state.remaining());
+        INT.set(chunk, position + LENGTH_OFFSET, state.length());
+        state.copyTo(chunk, position + HEADER_BYTES + key.length());
         return added;
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
-    @Nullable ByteBuffer get(Bytes key) {
+    @Nullable Bytes get(Bytes key) {
         if (size == 0) {
             return null;
         }
@@ -115,7 +116,7 @@ final class ArenaHashTable {
     }
 
     /** Visits every key in no particular order. */
-    void forEach(BiConsumer<Bytes, ByteBuffer> action) {
+    void forEach(BiConsumer<Bytes, Bytes> action) {
         for (long word : slots) {
             if (word != 0) {
                 action.accept(key(word), state(word));
@@ -127,19 +128,21 @@ final class ArenaHashTable {
     long[] sorted() {
         long[] handles = sorted;
         if (handles == null) {
-            handles = Arrays.stream(slots)
-                    .filter(word -> word != 0)
-                    .boxed()
-                    .sorted(this::compareKeys)
-                    .mapToLong(Long::longValue)
-                    .toArray();
+            handles = new long[size];
+            int count = 0;
+            for (long word : slots) {
+                if (word != 0) {
+                    handles[count++] = word;
+                }
+            }
+            sort(handles, new long[size / 2 + 1], 0, size);
             sorted = handles;
         }
         return handles;
     }
 
     /** Visits the keys from {@code from} on in ascending order, while the visitor returns true. */
-    void forEachFrom(Bytes from, BiPredicate<Bytes, ByteBuffer> visitor) {
+    void forEachFrom(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
         long[] handles = sorted();
         int low = 0;
         for (int high = handles.length; low < high; ) {
@@ -153,6 +156,31 @@ final class ArenaHashTable {
         while (low < handles.length && visitor.test(key(handles[low]), state(handles[low]))) {
             low++;
         }
+    }
+
+    /** A merge sort, because the JDK sorts by a comparator only what is boxed. */
+    private void sort(long[] handles, long[] scratch, int from, int to) {
+        int half = (to - from) / 2;
+        if (half == 0) {
+            return;
+        }
+        sort(handles, scratch, from, from + half);
+        sort(handles, scratch, from + half, to);
+        System.arraycopy(handles, from, scratch, 0, half);
+        for (int left = 0, right = from + half, next = from; left < half; next++) {
+            handles[next] =
+                    right == to || compareKeys(scratch[left], handles[right]) < 0 ? scratch[left++] : handles[right++];
+        }
+    }
+
+    /** Returns the arrays to the pool. The table must not be used afterwards. */
+    void release() {
+        for (int index = 0; index < chunkCount; index++) {
+            pool.release(chunks[index]);
+        }
+        pool.release(slots);
+        chunks = new byte[0][];
+        slots = new long[0];
     }
 
     private int compareKeys(long one, long other) {
@@ -196,11 +224,11 @@ final class ArenaHashTable {
         return ((int) word - 1) & (MAX_CHUNK_BYTES - 1);
     }
 
-    ByteBuffer state(long handle) {
+    Bytes state(long handle) {
         byte[] chunk = chunkOf(handle);
         int position = position(handle);
         int begin = position + HEADER_BYTES + (int) INT.get(chunk, position);
-        return ByteBuffer.wrap(chunk, begin, (int) INT.get(chunk, position + LENGTH_OFFSET));
+        return Bytes.wrap(chunk, begin, (int) INT.get(chunk, position + LENGTH_OFFSET));
     }
 
     /** Returns the address of that many unused bytes. */
@@ -210,7 +238,7 @@ final class ArenaHashTable {
         }
         if (capacity - end < bytes) {
             capacity = Math.clamp(2L * capacity, INITIAL_CHUNK_BYTES, MAX_CHUNK_BYTES);
-            capacity = Math.max(capacity, bytes);
+            capacity = Math.max(capacity, ChunkPool.rounded(bytes));
             current = add(capacity);
             end = 0;
         }
@@ -224,13 +252,13 @@ final class ArenaHashTable {
         if (chunkCount == chunks.length) {
             chunks = Arrays.copyOf(chunks, 2 * chunkCount);
         }
-        chunks[chunkCount] = new byte[bytes];
+        chunks[chunkCount] = pool.chunk(bytes);
         return chunkCount++;
     }
 
     private void grow() {
         long[] before = slots;
-        slots = new long[Math.max(INITIAL_SLOTS, 2 * before.length)];
+        slots = pool.slots(Math.max(INITIAL_SLOTS, 2 * before.length));
         for (long word : before) {
             if (word != 0) {
                 int slot = homeSlot(word);
@@ -240,6 +268,7 @@ final class ArenaHashTable {
                 slots[slot] = word;
             }
         }
+        pool.release(before);
     }
 
     /** Returns the first slot to probe: the upper hash bits, which the slot also stores, scaled to the table size. */

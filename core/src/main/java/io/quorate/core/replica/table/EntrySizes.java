@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Estimates how much memory entries and records take, in bytes. */
 public final class EntrySizes {
-    private static final int OBJECT_BYTES = 96;
+    static final int OBJECT_BYTES = 96;
 
     private EntrySizes() {}
 
@@ -21,9 +21,13 @@ public final class EntrySizes {
     }
 
     public static int of(Entry entry) {
+        Entry.Plain plain = entry.plain();
+        if (plain != null) {
+            return (1 + plain.count()) * OBJECT_BYTES + plain.dataBytes();
+        }
         int sum = OBJECT_BYTES;
-        for (Change change : entry.changes()) {
-            sum += of(change);
+        for (int index = 0; index < entry.changes().size(); index++) {
+            sum += of(entry.changes().get(index));
         }
         return sum;
     }

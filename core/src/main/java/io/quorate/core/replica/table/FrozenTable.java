@@ -1,28 +1,29 @@
 package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.StoredChange;
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** An immutable memtable that is flushed to the store and then serves as a read cache. Thread-safe. */
 public final class FrozenTable {
-    private record Cell(Space space, long handle) {}
+    private static final List<Space> SPACES = List.of(Space.values());
 
     private final MemTable memTable;
+
+    /** Whether a scan may read it at any time, so that its arrays cannot be reused. Confined to the event loop. */
+    private boolean isShared;
 
     FrozenTable(MemTable memTable) {
         this.memTable = memTable;
     }
 
     public static FrozenTable empty() {
-        return new FrozenTable(new MemTable(0));
+        return new FrozenTable(new MemTable(0, new ChunkPool()));
     }
 
     /** The client keys that the store must remove before it writes the changes. */
@@ -31,42 +32,58 @@ public final class FrozenTable {
     }
 
     /**
-     * The changes, sorted by space and key, each key once. The pages of a dropped collection are left out. A change is
-     * decoded on access, because all of them together would live long enough to prolong garbage collections.
+     * The changes, sorted by space and key, each key once. The pages of a dropped collection are left out. They are
+     * valid until the flush has been reported.
      */
     public List<StoredChange> sorted() {
-        List<Cell> cells = new ArrayList<>();
-        for (Space space : Space.values()) {
-            Bytes dropped = null;
-            for (long handle : memTable.of(space).sorted()) {
-                Bytes key = memTable.dropsCollection() ? memTable.of(space).key(handle) : null;
-                if (key == null || dropped == null || !key.startsWith(dropped)) {
-                    cells.add(new Cell(space, handle));
-                    dropped = key != null && PageKeys.isId(space, key) ? key : null;
-                }
-            }
-        }
+        List<long[]> handles = SPACES.stream().map(this::handles).toList();
+        int size = handles.stream().mapToInt(ofSpace -> ofSpace.length).sum();
         return new AbstractList<>() {
             @Override
             public StoredChange get(int index) {
-                Cell cell = cells.get(index);
-                ArenaHashTable table = memTable.of(cell.space());
-                Bytes key = table.key(cell.handle());
-                return new StoredChange(cell.space(), key, record(memTable.lookup(key, table.state(cell.handle()))));
+                int space = 0;
+                int rest = index;
+                while (rest >= handles.get(space).length) {
+                    rest -= handles.get(space++).length;
+                }
+                return memTable.change(SPACES.get(space), handles.get(space)[rest]);
             }
 
             @Override
             public int size() {
-                return cells.size();
+                return size;
             }
         };
     }
 
-    private static Optional<Record> record(Lookup state) {
-        return switch (state) {
-            case Lookup.Found found -> Optional.of(found.record());
-            case Lookup.Absent _, Lookup.NotInMemory _ -> Optional.empty();
-        };
+    private long[] handles(Space space) {
+        ArenaHashTable table = memTable.of(space);
+        if (space != Space.PAGES || !memTable.dropsCollection()) {
+            return table.sorted();
+        }
+        LongStream.Builder kept = LongStream.builder();
+        Bytes dropped = null;
+        for (long handle : table.sorted()) {
+            Bytes key = table.key(handle);
+            if (dropped == null || !key.startsWith(dropped)) {
+                kept.add(handle);
+                dropped = PageKeys.isId(space, key) ? key : null;
+            }
+        }
+        return kept.build().toArray();
+    }
+
+    MemTable share() {
+        isShared = true;
+        return memTable;
+    }
+
+    /** Frees a table that has been flushed; returns its size. */
+    long release() {
+        if (!isShared) {
+            memTable.release();
+        }
+        return bytes();
     }
 
     MemTable memTable() {

@@ -11,7 +11,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.rules.Invariants;
-import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.PlainChanges;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -24,13 +24,16 @@ import org.jspecify.annotations.Nullable;
  * The in-memory part of a replica's applied state. As in an LSM tree, an active memtable overlays frozen ones, which
  * overlay the store.
  *
- * <p>A frozen table is evicted only after it has been flushed, so the three together always hold the complete state.
+ * <p>A frozen table is evicted only after it has been flushed, so the three together always hold the complete state. A
+ * {@link ReadCache} is in front of all of them.
  */
 public final class KeyTable {
     private static final int MAX_CACHED_TABLES = 3;
 
     private final long seed;
-    private final ByteWriter writer;
+
+    private final TableMemory memory;
+    private final ReadCache reads;
     private MemTable active;
     private final Deque<FrozenTable> frozen = new ArrayDeque<>();
     private final Deque<FrozenTable> cached = new ArrayDeque<>();
@@ -47,7 +50,7 @@ public final class KeyTable {
 
     /**
      * @param seed for the hashes of its keys, see {@link Bytes#hash(long)}
-     * @param writer encodes records; tables that are used by one thread can share it
+     *
      */
     public KeyTable(
             LogPosition applied,
@@ -55,10 +58,11 @@ public final class KeyTable {
             ClockOffset clockOffset,
             int idempotencyRecords,
             long seed,
-            ByteWriter writer) {
+            TableMemory memory) {
         this.seed = seed;
-        this.writer = writer;
-        this.active = new MemTable(seed);
+        this.memory = memory;
+        this.reads = new ReadCache(memory);
+        this.active = new MemTable(seed, memory.pool);
         this.applied = applied;
         this.logTimeMillis = logTimeMillis;
         this.clockOffset = clockOffset;
@@ -102,7 +106,7 @@ public final class KeyTable {
     }
 
     public long bytes() {
-        long sum = unflushedBytes();
+        long sum = unflushedBytes() + reads.bytes();
         for (FrozenTable table : cached) {
             sum += table.bytes();
         }
@@ -112,14 +116,26 @@ public final class KeyTable {
     /** Looks the key up in memory, whether or not it has expired. */
     public Lookup lookup(Space space, Bytes key) {
         Record row = space == Space.SYSTEM ? transactionRows.get(key) : null;
-        Lookup known = row == null ? active.get(space, key) : new Lookup.Found(row);
+        Lookup known = row == null ? reads.get(space, key) : new Lookup.Found(row);
+        if (known != null) {
+            return known;
+        }
+        known = active.get(space, key);
         if (known == null) {
             known = inNewest(frozen, space, key);
         }
         if (known == null) {
             known = inNewest(cached, space, key);
         }
+        if (known != null && space.isClientData()) {
+            reads.offer(space, key, known);
+        }
         return known == null ? onMiss() : known;
+    }
+
+    /** Caches the current record of a key that is not in memory, as the store has returned it. */
+    public void loaded(Space space, Bytes key, Optional<Record> record) {
+        reads.offer(space, key, record.isPresent() ? new Lookup.Found(record.get()) : Lookup.Absent.ABSENT);
     }
 
     private Lookup onMiss() {
@@ -138,11 +154,15 @@ public final class KeyTable {
 
     public void apply(Entry entry) {
         Invariants.check(entry.index() == applied.index() + 1, "entries applied out of order");
-        for (Change change : entry.changes()) {
-            if (change instanceof Change.PutSystem(Bytes id, Record record) && SystemKeys.isTransactionId(id)) {
-                transactionRows.put(id, record);
-            } else {
-                apply(change);
+        if (entry.plain() != null) {
+            applyPlain(entry);
+        } else {
+            for (Change change : entry.changes()) {
+                if (change instanceof Change.PutSystem(Bytes id, Record record) && SystemKeys.isTransactionId(id)) {
+                    transactionRows.put(id, record);
+                } else {
+                    apply(change);
+                }
             }
         }
         applied = entry.position();
@@ -150,28 +170,58 @@ public final class KeyTable {
         clockOffset = entry.clockOffset();
     }
 
+    private void applyPlain(Entry entry) {
+        for (PlainChanges change = PlainChanges.of(entry); change.hasNext(); ) {
+            Invariants.check(change.next(), "a plain entry has another change");
+            Bytes key = change.key();
+            int bytes = EntrySizes.OBJECT_BYTES + change.dataBytes();
+            if (change.isDeletion()) {
+                remove(change.space(), key, bytes);
+            } else {
+                hasAppliedPages |= change.space() == Space.PAGES;
+                reads.remove(change.space(), key);
+                memory.writer.clear();
+                change.writeRecord(memory.writer, entry);
+                active.put(change.space(), key, memory.writer, bytes);
+            }
+        }
+    }
+
     private void apply(Change change) {
         int bytes = EntrySizes.of(change);
         switch (change) {
-            case Change.Put put -> active.put(Space.KEYS, put.key(), put.record(), writer, bytes);
-            case Change.Delete delete -> active.remove(Space.KEYS, delete.key(), bytes);
+            case Change.Put put -> put(Space.KEYS, put.key(), put.record(), bytes);
+            case Change.Delete delete -> remove(Space.KEYS, delete.key(), bytes);
             case Change.PutPage put -> {
                 hasAppliedPages = true;
-                active.put(Space.PAGES, put.key(), put.record(), writer, bytes);
+                put(Space.PAGES, put.key(), put.record(), bytes);
             }
-            case Change.DeletePage delete -> active.remove(Space.PAGES, delete.key(), bytes);
+            case Change.DeletePage delete -> remove(Space.PAGES, delete.key(), bytes);
             case Change.RecordOutcome recorded -> {
                 idempotencyRecords++;
-                active.put(Space.SYSTEM, recorded.id(), recorded.record(), writer, bytes);
+                put(Space.SYSTEM, recorded.id(), recorded.record(), bytes);
             }
-            case Change.PutSystem renew -> active.put(Space.SYSTEM, renew.id(), renew.record(), writer, bytes);
+            case Change.PutSystem renew -> put(Space.SYSTEM, renew.id(), renew.record(), bytes);
             case Change.Expire expire -> {
                 idempotencyRecords -= SystemKeys.isCounted(expire.space(), expire.key()) ? 1 : 0;
-                active.remove(expire.space(), expire.key(), bytes);
+                remove(expire.space(), expire.key(), bytes);
             }
-            case Change.Clear(KeyRanges keys) -> active.clear(keys, bytes);
+            case Change.Clear(KeyRanges keys) -> {
+                reads.clear();
+                active.clear(keys, bytes);
+            }
             case Change.Barrier _, Change.Checksum _, Change.Time _, Change.Publish _ -> {}
         }
+    }
+
+    private void put(Space space, Bytes key, Record record, int bytes) {
+        reads.remove(space, key);
+        active.put(space, key, record, memory.writer, bytes);
+    }
+
+    private void remove(Space space, Bytes key, int bytes) {
+        reads.remove(space, key);
+        active.remove(space, key, bytes);
     }
 
     /**
@@ -182,7 +232,7 @@ public final class KeyTable {
         transactionRows.clear();
         FrozenTable table = new FrozenTable(active);
         frozen.addFirst(table);
-        active = new MemTable(seed);
+        active = new MemTable(seed, memory.pool);
         return table;
     }
 
@@ -190,7 +240,7 @@ public final class KeyTable {
         return Optional.ofNullable(frozen.peekFirst());
     }
 
-    /** Turns a flushed table into a read cache. */
+    /** Keeps a flushed table for reads, until it is evicted. */
     public void flushed(FrozenTable table) {
         if (table == initialFlush) {
             initialFlush = null;
@@ -198,22 +248,39 @@ public final class KeyTable {
         if (frozen.remove(table) && !table.memTable().isEmpty()) {
             cached.addFirst(table);
             while (cached.size() > MAX_CACHED_TABLES) {
-                cached.removeLast();
+                cached.removeLast().release();
             }
         }
     }
 
-    /** Drops the oldest cached table and returns how many bytes that freed. */
+    /** Drops the oldest flushed table, or else the read cache; returns how many bytes that freed. */
     public long evictOldest() {
-        return cached.isEmpty() ? 0 : cached.removeLast().bytes();
+        if (!cached.isEmpty()) {
+            return cached.removeLast().release();
+        }
+        long freed = reads.bytes();
+        reads.clear();
+        return freed;
+    }
+
+    public void evictFlushed() {
+        while (!cached.isEmpty()) {
+            cached.removeLast().release();
+        }
+    }
+
+    /** Gives up the read cache, because the replica is dropped. */
+    public void close() {
+        memory.close(reads);
     }
 
     /** Resets the table after a snapshot was installed in the store. */
     public void reset(ReplicaMeta state) {
-        active = new MemTable(seed);
+        active = new MemTable(seed, memory.pool);
         transactionRows.clear();
         frozen.clear();
-        cached.clear();
+        evictFlushed();
+        reads.clear();
         initialFlush = null;
         applied = state.applied();
         logTimeMillis = state.logTimeMillis();

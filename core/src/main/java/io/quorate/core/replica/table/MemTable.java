@@ -2,18 +2,21 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
+import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.PlainChanges;
 import io.quorate.core.wire.RecordCodecV1;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * A memtable: the latest state of each key that changed while it was active.
  *
  * <p>Records are stored encoded, so that the garbage collector need not trace millions of long-lived objects.
- * A large value is not copied: its record is shared with the log entry.
+ * A large value stays an object, which a leader shares with its log entry.
  */
 final class MemTable {
     /** The tombstone. No encoded record is empty. */
-    private static final ByteBuffer NO_RECORD = ByteBuffer.allocate(0);
+    private static final Bytes NO_RECORD = Bytes.EMPTY;
 
     /**
      * An overwrite in place takes no memory, but counts with this fraction of its size, so that a flush also bounds the
@@ -34,11 +37,12 @@ final class MemTable {
     private static final int OVERWRITE_DIVISOR = 4;
 
     /** The state of a key whose record is in {@link #large}. No encoded record is a single byte. */
-    private static final ByteBuffer LARGE_RECORD = ByteBuffer.allocate(1);
+    private static final Bytes LARGE_RECORD = Bytes.wrap(new byte[1]);
 
-    private static final int LARGE_VALUE_BYTES = 16 << 10;
+    private static final int LARGE_VALUE_BYTES = PlainChanges.VALUE_BYTES_LIMIT;
 
     private final long seed;
+    private final ChunkPool pool;
     private final Map<Bytes, Record> large = new LinkedHashMap<>();
     private final ArenaHashTable idempotencyRecords;
     private ArenaHashTable keys;
@@ -48,11 +52,12 @@ final class MemTable {
     private boolean dropsCollection;
 
     /** @param seed see {@link Bytes#hash(long)} */
-    MemTable(long seed) {
+    MemTable(long seed, ChunkPool pool) {
+        this.pool = pool;
         this.seed = seed;
-        this.keys = new ArenaHashTable(seed);
-        this.pages = new ArenaHashTable(seed);
-        this.idempotencyRecords = new ArenaHashTable(seed);
+        this.keys = new ArenaHashTable(seed, pool);
+        this.pages = new ArenaHashTable(seed, pool);
+        this.idempotencyRecords = new ArenaHashTable(seed, pool);
     }
 
     ArenaHashTable of(Space space) {
@@ -65,33 +70,56 @@ final class MemTable {
 
     /** Returns the key's state, or null if older tables or the store must be consulted. */
     @Nullable Lookup get(Space space, Bytes key) {
-        ByteBuffer state = of(space).get(key);
+        Bytes state = of(space).get(key);
         if (state == null) {
             return space.isClientData() && cleared.contains(key) ? Lookup.Absent.ABSENT : null;
         }
         return lookup(key, state);
     }
 
-    Lookup lookup(Bytes key, ByteBuffer state) {
-        return switch (state.remaining()) {
+    Lookup lookup(Bytes key, Bytes state) {
+        return switch (state.length()) {
             case 0 -> Lookup.Absent.ABSENT;
             case 1 -> new Lookup.Found(Objects.requireNonNull(large.get(key)));
             default -> new Lookup.Found(RecordCodecV1.read(new ByteReader(state)));
         };
     }
 
+    StoredChange change(Space space, long handle) {
+        Bytes key = of(space).key(handle);
+        Bytes state = of(space).state(handle);
+        return state.length() == 1
+                ? new StoredChange(space, key, Optional.of(Objects.requireNonNull(large.get(key))))
+                : new StoredChange(space, key, state);
+    }
+
+    /** The table must not be used afterwards. */
+    void release() {
+        keys.release();
+        pages.release();
+        idempotencyRecords.release();
+    }
+
     /** @param writer a scratch buffer */
     void put(Space space, Bytes key, Record record, ByteWriter writer, long sizeBytes) {
         if (space == Space.KEYS && record.value().bytes().length() >= LARGE_VALUE_BYTES) {
+            Value value = record.value();
             keys.put(key, LARGE_RECORD);
-            large.put(key, record);
+            large.put(
+                    key.compact(),
+                    record.withValue(new Value(value.bytes().compact(), value.contentType(), value.form())));
             bytes += sizeBytes;
             return;
         }
-        forgetLarge(space, key);
         writer.clear();
         RecordCodecV1.write(writer, record);
-        int added = of(space).put(key, writer.asBuffer());
+        put(space, key, writer, sizeBytes);
+    }
+
+    /** @param writer holds the encoding of a record that is not large */
+    void put(Space space, Bytes key, ByteWriter writer, long sizeBytes) {
+        forgetLarge(space, key);
+        int added = of(space).put(key, writer.view());
         if (added > 0) {
             bytes += Math.max(added, sizeBytes);
         } else if (space.isClientData() || !SystemKeys.isRetryId(key)) {
@@ -140,7 +168,7 @@ final class MemTable {
 
     /** Returns a copy of the clients' keys with the prefix, from {@code from} until more than {@code limit} are visible. */
     MemTable copy(Bytes prefix, Bytes from, int limit, long logTimeMillis) {
-        MemTable copy = new MemTable(seed);
+        MemTable copy = new MemTable(seed, new ChunkPool());
         copy.cleared = cleared;
         int[] visible = {0};
         keys.forEachFrom(from, (key, state) -> {
@@ -159,7 +187,7 @@ final class MemTable {
     }
 
     private ArenaHashTable without(ArenaHashTable table, KeyRanges ranges) {
-        ArenaHashTable copy = new ArenaHashTable(seed);
+        ArenaHashTable copy = new ArenaHashTable(seed, pool);
         if (!ranges.equals(KeyRanges.ALL)) {
             table.forEach((key, state) -> {
                 if (!ranges.contains(key)) {

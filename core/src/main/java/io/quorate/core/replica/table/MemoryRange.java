@@ -44,7 +44,7 @@ public final class MemoryRange {
      */
     MemoryRange(long logTimeMillis, MemTable active, List<FrozenTable> frozen, boolean hidesStore) {
         this.logTimeMillis = logTimeMillis;
-        this.memTables = Stream.concat(frozen.stream().map(FrozenTable::memTable), Stream.of(active))
+        this.memTables = Stream.concat(frozen.stream().map(FrozenTable::share), Stream.of(active))
                 .toList();
         this.hidden = memTables.stream()
                 .map(MemTable::cleared)
@@ -53,7 +53,7 @@ public final class MemoryRange {
 
     /** Returns the view of a replica whose changes are all flushed. */
     public static MemoryRange empty(long logTimeMillis) {
-        return new MemoryRange(logTimeMillis, new MemTable(0), List.of(), false);
+        return new MemoryRange(logTimeMillis, new MemTable(0, new ChunkPool()), List.of(), false);
     }
 
     /** Reads a page, by merging a chunk of each source at a time. The range must cover the request. */

@@ -15,7 +15,7 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.table.KeyTable;
 import io.quorate.core.replica.table.Lookup;
-import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.replica.table.TableMemory;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -109,7 +109,7 @@ final class UncommittedTailTest {
 
     @Test
     void applyingEntriesKeepsTheCombinedCountOfTailAndTable() {
-        KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
+        KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
         List<Entry> entries =
                 List.of(add(1, remember("x")), add(2, remember("y"), expire(Space.SYSTEM, "x")), add(3, remember("z")));
 

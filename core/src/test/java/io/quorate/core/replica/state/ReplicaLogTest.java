@@ -158,12 +158,22 @@ final class ReplicaLogTest {
         assertThat(log.durableIndex()).isEqualTo(100);
         long each = log.bytes() / 100;
         log.trim(70, 0);
-        assertThat(log.base()).isEqualTo(new LogPosition(1, 64));
-        assertThat(log.bytes()).isEqualTo(36 * each);
-        assertThat(log.entryAt(65).index()).isEqualTo(65);
+        assertThat(log.base()).isEqualTo(new LogPosition(1, 70));
+        assertThat(log.bytes()).isEqualTo(30 * each);
+        assertThat(log.entryAt(71).index()).isEqualTo(71);
         log.trim(98, 0);
         assertThat(log.base()).isEqualTo(new LogPosition(1, 98));
         assertThat(log.bytes()).isEqualTo(2 * each);
+    }
+
+    @Test
+    void anEntryOutlivesItsChunk() {
+        appendTo(10);
+        Entry original = log.entryAt(5);
+        log.pack(10);
+        Entry read = log.entryAt(5);
+        log.trim(10, 0);
+        assertThat(read).isEqualTo(original);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.quorate.core.replica.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArenaHashTableTest {
-    private final ArenaHashTable table = new ArenaHashTable(7);
+    private final ArenaHashTable table = new ArenaHashTable(7, new ChunkPool());
 
     @Test
     void anEmptyTableHasNoKeys() {
@@ -23,11 +23,9 @@ class ArenaHashTableTest {
 
     @Test
     void anEmptyStateIsPresent() {
-        table.put(Bytes.utf8("a"), ByteBuffer.allocate(0));
+        table.put(Bytes.utf8("a"), Bytes.EMPTY);
 
-        assertThat(table.get(Bytes.utf8("a")))
-                .isNotNull()
-                .satisfies(state -> assertThat(state.hasRemaining()).isFalse());
+        assertThat(table.get(Bytes.utf8("a"))).isEqualTo(Bytes.EMPTY);
     }
 
     /**
@@ -44,30 +42,23 @@ class ArenaHashTableTest {
             Bytes key = Bytes.utf8("key-" + random.nextInt(rounds / 4));
             byte[] state = new byte[random.nextInt(mostBytes)];
             random.nextBytes(state);
-            table.put(key, ByteBuffer.wrap(state));
+            table.put(key, Bytes.wrap(state));
             expected.put(key, Bytes.copyOf(state));
         }
 
         assertThat(table.size()).isEqualTo(expected.size());
         assertThat(contents()).isEqualTo(expected);
+        assertThat(Arrays.stream(table.sorted()).mapToObj(table::key))
+                .isEqualTo(expected.keySet().stream().sorted().toList());
         assertThat(expected)
-                .allSatisfy((key, state) -> assertThat(table.get(key))
-                        .isNotNull()
-                        .extracting(ArenaHashTableTest::bytes)
-                        .isEqualTo(state));
+                .allSatisfy((key, state) -> assertThat(table.get(key)).isEqualTo(state));
+
         assertThat(table.get(Bytes.utf8("key-"))).isNull();
     }
 
     private Map<Bytes, Bytes> contents() {
         Map<Bytes, Bytes> reported = new HashMap<>();
-        table.forEach(
-                (key, state) -> assertThat(reported.put(key, bytes(state))).isNull());
+        table.forEach((key, state) -> assertThat(reported.put(key, state)).isNull());
         return reported;
-    }
-
-    private static Bytes bytes(ByteBuffer state) {
-        byte[] copy = new byte[state.remaining()];
-        state.get(copy);
-        return Bytes.wrap(copy);
     }
 }

@@ -19,7 +19,6 @@ import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
-import io.quorate.core.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ final class KeyTableTest {
     private static final Lookup ABSENT = Lookup.Absent.ABSENT;
     private static final Lookup UNKNOWN = Lookup.NotInMemory.NOT_IN_MEMORY;
 
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
+    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
 
     private void apply(Change... changes) {
         table.apply(changing(table.applied().index() + 1, changes));

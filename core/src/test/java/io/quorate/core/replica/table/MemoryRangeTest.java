@@ -20,7 +20,6 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.Entries;
 import io.quorate.core.scan.OmittedValues;
-import io.quorate.core.wire.ByteWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MemoryRangeTest {
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
+    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
     private final NavigableMap<Bytes, Record> store = new TreeMap<>();
     private final Deque<FrozenTable> unflushed = new ArrayDeque<>();
     private int storeReads;

@@ -87,7 +87,9 @@ public final class BlockFormatV1 {
 
     static void writeRecord(ByteBuffer record, ByteBuffer payload) {
         payload.putInt(record.remaining());
-        payload.put(record.duplicate());
+        int start = record.position();
+        payload.put(record);
+        record.position(start);
     }
 
     /** Passes the records of a valid block to the visitor, in order. */

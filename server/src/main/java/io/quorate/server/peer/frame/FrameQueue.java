@@ -36,7 +36,7 @@ public final class FrameQueue {
 
     /** Removes as many frames as fit in a chunk, and at least one. */
     public List<Frame> nextChunk() {
-        List<Frame> chunk = new ArrayList<>();
+        List<Frame> chunk = new ArrayList<>(Math.min(frames.size(), CHUNK_BYTES / OVERHEAD_BYTES));
         int sizeBytes = 0;
         do {
             Frame frame = frames.remove();

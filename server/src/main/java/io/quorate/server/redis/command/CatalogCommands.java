@@ -48,7 +48,7 @@ final class CatalogCommands {
             throw Errors.arity("command|getkeys");
         }
         Arguments command = new Arguments(arguments.from(2));
-        CommandSpec<Preparation> spec = CommandTable.find(command.keyword(0))
+        CommandSpec<Preparation> spec = CommandTable.find(command.at(0))
                 .orElseThrow(() -> new CommandException("ERR Invalid command specified"));
         if (!spec.hasKeys()) {
             throw new CommandException("ERR The command has no key arguments");
@@ -99,7 +99,7 @@ final class CatalogCommands {
             return CommandTable.all();
         }
         return names.stream()
-                .map(name -> CommandTable.find(Arguments.keyword(name)))
+                .map(name -> CommandTable.find(name))
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
@@ -128,7 +128,7 @@ final class CatalogCommands {
         List<Reply> infos = new ArrayList<>();
         Map<String, Reply> known = new HashMap<>();
         for (Bytes name : names) {
-            infos.add(CommandTable.find(Arguments.keyword(name))
+            infos.add(CommandTable.find(name)
                     .map(spec -> known.computeIfAbsent(spec.name(), _ -> info(spec)))
                     .orElse(Reply.NULL));
         }

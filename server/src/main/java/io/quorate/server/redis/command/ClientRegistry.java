@@ -20,7 +20,8 @@ public final class ClientRegistry {
 
     private final Map<Long, ClientState> clients = new TreeMap<>();
     private final KeyCount keyCount = new KeyCount(System::nanoTime);
-    private final SlowLog slowLog;
+    private final SlowLog slowLog = new SlowLog();
+    private final LongSupplier clock;
     private final AtomicInteger blocked = new AtomicInteger();
 
     private long opened;
@@ -32,7 +33,11 @@ public final class ClientRegistry {
 
     /** @param clock times commands, in nanoseconds */
     public ClientRegistry(LongSupplier clock) {
-        this.slowLog = new SlowLog(clock);
+        this.clock = clock;
+    }
+
+    public long nanos() {
+        return clock.getAsLong();
     }
 
     /** Allocates a connection id. */

@@ -1,5 +1,7 @@
 package io.quorate.server.redis.command;
 
+import io.quorate.api.Bytes;
+import io.quorate.core.redis.CommandIndex;
 import io.quorate.core.redis.CommandSpec;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.command.LeaderCommands;
@@ -13,8 +15,9 @@ import java.util.stream.Stream;
 /** All supported commands, by name: those that {@link LeaderCommands a leader runs}, and those that the gateway serves. */
 public final class CommandTable {
 
-    private static final Map<String, CommandSpec<Preparation>> BY_NAME = byName();
-    private static final List<CommandSpec<Preparation>> SORTED = List.copyOf(new TreeMap<>(BY_NAME).values());
+    private static final List<CommandSpec<Preparation>> SORTED = List.copyOf(byName().values());
+
+    private static final CommandIndex<Preparation> INDEX = new CommandIndex<>(SORTED);
 
     private CommandTable() {}
 
@@ -36,21 +39,20 @@ public final class CommandTable {
                 .flatMap(List::stream)
                 .forEach(spec -> byName.put(spec.name(), spec));
         byName.replaceAll((_, spec) -> SubcommandHelp.addTo(spec));
-        return Map.copyOf(byName);
+        return byName;
     }
 
     /** A command such as PING, which needs no partition, runs at the gateway. */
     private static Preparation forwarded(CommandSpec<LeaderCommand> spec) {
         if (spec.hasKeys() || spec.mayWrite()) {
-            return (arguments, _) -> new Prepared.Keyed(spec, arguments, Optional.empty());
+            return new Preparation.None(spec);
         }
         return (arguments, client) ->
                 Prepared.ofReply(spec.handler().run(arguments, client.cluster().localKeyspace()));
     }
 
-    /** @param name in upper case */
-    public static Optional<CommandSpec<Preparation>> find(String name) {
-        return Optional.ofNullable(BY_NAME.get(name));
+    public static Optional<CommandSpec<Preparation>> find(Bytes name) {
+        return INDEX.find(name);
     }
 
     public static Collection<CommandSpec<Preparation>> all() {

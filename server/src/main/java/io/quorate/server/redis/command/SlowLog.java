@@ -16,8 +16,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * SLOWLOG: a worker's latest slow commands. The monitor permission does not include reading data, so an entry keeps no
@@ -46,31 +44,15 @@ public final class SlowLog {
     /** Newest first. */
     private final Deque<Entry> entries = new ArrayDeque<>();
 
-    private final LongSupplier clock;
     private long nextId;
-
-    /** @param clock returns monotonic nanoseconds */
-    SlowLog(LongSupplier clock) {
-        this.clock = clock;
-    }
 
     static List<CommandSpec<Preparation>> all() {
         return List.of(
                 SERVER.keyless("SLOWLOG", -2, "Returns or clears this worker's slow commands.", SlowLog::command));
     }
 
-    /** Returns a callback that logs the command if its reply is slow. Commands that wait on purpose are left out. */
-    public Consumer<Reply> timed(
-            ClientState client, CommandSpec<?> spec, Arguments arguments, Consumer<Reply> callback) {
-        long startNanos = clock.getAsLong();
-        int database = client.database();
-        return reply -> {
-            record(client, database, spec, arguments, clock.getAsLong() - startNanos);
-            callback.accept(reply);
-        };
-    }
-
-    private void record(ClientState client, int database, CommandSpec<?> spec, Arguments arguments, long nanos) {
+    /** Logs the command if it was slow. Commands that wait on purpose are left out. */
+    public void record(ClientState client, int database, CommandSpec<?> spec, Arguments arguments, long nanos) {
         long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
         if (micros < THRESHOLD_MICROS || spec.flags().contains(CommandSpec.BLOCKING)) {
             return;

@@ -2,7 +2,6 @@ package io.quorate.server.redis.execution;
 
 import io.quorate.api.Outcome;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.redis.RedisBatch;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,9 +20,14 @@ public final class AckTracker {
         byPartition.put(partition, new LastWrite(partition, write.acks(), write.replicas(), write.quorum()));
     }
 
-    void applied(RedisBatch request, int acks, ClusterMap map) {
-        byPartition.put(
-                request.partition(), new LastWrite(request.partition(), acks, map.replicas(), map.writeQuorum()));
+    void applied(int partition, int acks, ClusterMap map) {
+        LastWrite last = byPartition.get(partition);
+        if (last == null
+                || last.acks() != acks
+                || last.replicas() != map.replicas()
+                || last.quorum() != map.writeQuorum()) {
+            byPartition.put(partition, new LastWrite(partition, acks, map.replicas(), map.writeQuorum()));
+        }
     }
 
     public Collection<LastWrite> all() {

@@ -1,36 +1,19 @@
 package io.quorate.server.redis.execution;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.Reply;
+import io.quorate.core.redis.command.LeaderCommands;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/**
- * An atomic command to be sent to a partition's leader.
- *
- * @param atomicCommand called when it is sent, because a transaction needs the results of the WATCH commands before it
- * @param scripts the scripts that it calls
- * @param spansPartitions whether it is a transaction across partitions, with this one as its home
- */
-public record Call(
-        int partition,
-        int database,
-        Caller caller,
-        Kind kind,
-        List<RedisBatch.Script> scripts,
-        Supplier<AtomicCommand> atomicCommand,
-        boolean spansPartitions) {
-    public Call(
-            int partition,
-            int database,
-            Caller caller,
-            Kind kind,
-            List<RedisBatch.Script> scripts,
-            Supplier<AtomicCommand> atomicCommand) {
-        this(partition, database, caller, kind, scripts, atomicCommand, false);
-    }
-
+/** An atomic command on its way to a partition's leader. */
+public final class Call {
     public enum Kind {
         READ,
         /** A read whose reply a later call may need, so it is the last of its request. */
@@ -43,5 +26,78 @@ public record Call(
         public boolean writes() {
             return this == WRITE || this == PUBLISH;
         }
+    }
+
+    /**
+     * How a call runs. Consecutive calls usually share one.
+     *
+     * @param scripts the scripts that it calls
+     * @param spansPartitions whether it is a transaction across partitions, which its partition coordinates
+     * @param isCancelled asked when it is sent, because that can depend on the replies to earlier calls
+     */
+    public record Mode(
+            int database,
+            Caller caller,
+            Kind kind,
+            List<RedisBatch.Script> scripts,
+            boolean spansPartitions,
+            BooleanSupplier isCancelled) {}
+
+    public static final BooleanSupplier NEVER_CANCELLED = () -> false;
+
+    final int partition;
+    final Mode mode;
+    private final AtomicCommand atomicCommand;
+
+    /** The position among all calls of the connection. {@link PartitionQueues} sets this field and the next two. */
+    long number;
+
+    /** Null once the call has its reply. */
+    @Nullable Consumer<Reply> callback;
+
+    /** The next call in its queue. */
+    @Nullable Call next;
+
+    private @Nullable List<Bytes> sortedKeys;
+
+    public Call(int partition, Mode mode, AtomicCommand atomicCommand) {
+        this.partition = partition;
+        this.mode = mode;
+        this.atomicCommand = atomicCommand;
+    }
+
+    AtomicCommand atomicCommand() {
+        return mode.isCancelled().getAsBoolean() ? AtomicCommand.Multi.EMPTY : atomicCommand;
+    }
+
+    /** The partition, or a negative number for a call across partitions, which has a queue of its own. */
+    long queue() {
+        return mode.spansPartitions() ? -number : partition;
+    }
+
+    /** The keys of a script are not known, and those of a transaction only after the WATCH commands before it. */
+    boolean follows(Call earlier) {
+        return earlier.number < number
+                && (earlier.mode.kind() == Kind.WATCH
+                        || !earlier.mode.scripts().isEmpty()
+                        || !mode.scripts().isEmpty()
+                        || earlier.atomicCommand.isTransaction()
+                        || atomicCommand.isTransaction()
+                        || intersect(earlier.sortedKeys(), sortedKeys()));
+    }
+
+    private List<Bytes> sortedKeys() {
+        if (sortedKeys == null) {
+            sortedKeys = LeaderCommands.storedKeys(atomicCommand, mode.database()).stream()
+                    .sorted()
+                    .toList();
+        }
+        return sortedKeys;
+    }
+
+    private static boolean intersect(List<Bytes> sorted, List<Bytes> other) {
+        return sorted.size() < other.size()
+                ? intersect(other, sorted)
+                : other.stream().anyMatch(key -> Collections.binarySearch(sorted, key) >= 0);
     }
 }

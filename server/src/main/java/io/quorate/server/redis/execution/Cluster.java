@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,9 @@ public final class Cluster {
     private static final Set<Problem> TEMPORARY =
             EnumSet.of(Problem.OVERLOADED, Problem.DEADLINE, Problem.NO_LEADER, Problem.NO_QUORUM);
 
-    private final WorkerService service;
+    /** Acts for the latest caller, who rarely changes. */
+    private WorkerService service;
+
     private final RedisSettings settings;
     private final Supplier<Caller> caller;
     private final ClientMemory.Timer timer;
@@ -109,10 +112,9 @@ public final class Cluster {
 
     /** Returns the partitioning, or rejects the command until the map is known. */
     public Partitioning requirePartitioning() throws CommandException {
-        if (partitioning().isEmpty()) {
-            throw new CommandException(NOT_READY.text());
-        }
-        return partitioning().orElseThrow();
+        return partitioning != null
+                ? partitioning
+                : partitioning().orElseThrow(() -> new CommandException(NOT_READY.text()));
     }
 
     public ScriptEngine scripts() {
@@ -130,10 +132,22 @@ public final class Cluster {
     public void run(Caller as, RedisBatch request, Consumer<RedisOutcome> callback) {
         retrying(
                 settings.commandTimeoutMillis(),
-                (millis, done) -> service.as(as).run(request, millis, done),
-                outcome -> outcome instanceof RedisOutcome.NotServed(Problem problem, String _)
-                        && problem == Problem.OVERLOADED,
+                (millis, done) -> runOnce(as, request, millis, done),
+                Cluster::isOverloaded,
                 callback);
+    }
+
+    void runOnce(Caller as, RedisBatch request, long timeoutMillis, Consumer<RedisOutcome> callback) {
+        service = service.as(as);
+        service.run(request, timeoutMillis, callback);
+    }
+
+    static boolean isOverloaded(RedisOutcome outcome) {
+        return outcome instanceof RedisOutcome.NotServed(Problem problem, String _) && problem == Problem.OVERLOADED;
+    }
+
+    void fail(RuntimeException failure) {
+        onFailure.accept(failure);
     }
 
     /**
@@ -146,15 +160,21 @@ public final class Cluster {
             long timeoutMillis, BiConsumer<Long, Consumer<T>> attempt, Predicate<T> isTemporary, Consumer<T> callback) {
         long startNanos = System.nanoTime();
         attempt.accept(timeoutMillis, guarded(result -> {
-            long leftMillis = isTemporary.test(result) && isOpen()
-                    ? timeoutMillis - RETRY_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)
-                    : 0;
-            if (leftMillis >= RETRY_MILLIS) {
-                after(RETRY_MILLIS, () -> retrying(leftMillis, attempt, isTemporary, callback));
-            } else {
+            if (!isTemporary.test(result)
+                    || !retryLater(startNanos, timeoutMillis, left -> retrying(left, attempt, isTemporary, callback))) {
                 callback.accept(result);
             }
         }));
+    }
+
+    /** Schedules an attempt with the remaining milliseconds; returns false if it is too late for one. */
+    boolean retryLater(long startNanos, long timeoutMillis, LongConsumer attempt) {
+        long leftMillis = timeoutMillis - RETRY_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        boolean retries = isOpen() && leftMillis >= RETRY_MILLIS;
+        if (retries) {
+            after(RETRY_MILLIS, () -> attempt.accept(leftMillis));
+        }
+        return retries;
     }
 
     WorkerService.BlockedCommand block(Caller as, RedisBatch request, Consumer<RedisOutcome> callback) {

@@ -1,6 +1,6 @@
 package io.quorate.server.redis.execution;
 
-import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.delivery.DeliveryTracker;
 import java.util.IdentityHashMap;
@@ -30,9 +30,7 @@ public final class Deliveries {
         }
 
         public Call wrap(Call pop) {
-            AtomicCommand wrapped =
-                    tracker.wrap(number, pop.atomicCommand().get().commands().getFirst());
-            return new Call(pop.partition(), pop.database(), pop.caller(), pop.kind(), pop.scripts(), () -> wrapped);
+            return new Call(pop.partition, pop.mode, tracker.wrap(number, (Arguments) pop.atomicCommand()));
         }
 
         /** Returns the reply. */

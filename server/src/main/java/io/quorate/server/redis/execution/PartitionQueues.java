@@ -1,102 +1,81 @@
 package io.quorate.server.redis.execution;
 
+import io.netty.util.collection.LongObjectHashMap;
+import io.netty.util.collection.LongObjectMap;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
+import io.quorate.core.access.Caller;
 import io.quorate.core.log.Publication;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.command.LeaderCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one connection's calls to their leaders. Each partition has a queue with one request in flight, which keeps the
- * calls in order through retries and failovers. Calls that arrive meanwhile are batched in the next request.
- * A call across partitions has a queue of its own, and is ordered with the calls that share a key with it. Confined to the
- * event loop.
+ * Sends one connection's calls to their leaders. Each partition has a queue with one part of a batch in flight, which keeps
+ * the calls in order through retries and failovers. Calls that arrive meanwhile form the next part. A call across
+ * partitions has a queue of its own, and is ordered with the calls that share a key with it. Confined to the event loop.
  */
 public final class PartitionQueues {
+    /** A part takes no further call once it has this size. */
+    private static final long PART_BYTES = 1 << 20;
 
-    /** A request takes no further call once it has this size. */
-    private static final long REQUEST_BYTES = 1 << 20;
-
-    /**
-     * @param number the position among all calls of the connection
-     * @param queue the partition, or a negative number for a call across partitions
-     * @param keys the stored keys, once they have been needed
-     */
-    private record QueuedCall(long number, long queue, Call call, Consumer<Reply> callback, List<Bytes> keys) {
-        List<Bytes> storedKeys() {
-            if (keys.isEmpty()) {
-                keys.addAll(LeaderCommands.storedKeys(call.atomicCommand().get(), call.database()));
-                keys.sort(null);
-            }
-            return keys;
-        }
-
-        /** The keys of a script are not known, and those of a transaction only after the WATCH commands before it. */
-        boolean follows(QueuedCall earlier) {
-            return earlier.number < number
-                    && (earlier.call.kind() == Call.Kind.WATCH
-                            || !earlier.call.scripts().isEmpty()
-                            || !call.scripts().isEmpty()
-                            || earlier.call.atomicCommand().get().isTransaction()
-                            || call.atomicCommand().get().isTransaction()
-                            || intersect(earlier.storedKeys(), storedKeys()));
-        }
-
-        private static boolean intersect(List<Bytes> sorted, List<Bytes> other) {
-            return sorted.size() < other.size()
-                    ? intersect(other, sorted)
-                    : other.stream().anyMatch(key -> Collections.binarySearch(sorted, key) >= 0);
-        }
-    }
-
-    private static final class PartitionQueue {
-        /** The calls without a reply, including those in flight. */
-        final Deque<QueuedCall> calls = new ArrayDeque<>();
-
-        boolean isInFlight;
-
-        /** The size of the replies that were discarded for lack of memory, until their calls have run again. */
-        long discardedBytes;
-    }
+    /** The empty queues that are kept for reuse. */
+    private static final int MAX_SPARE_QUEUES = 16;
 
     private final Cluster cluster;
+    private final RedisBatchMerger merger;
     private final AckTracker ackTracker;
     private final ClientMemory.Account memory;
     private final int maxInFlight;
     private final Runnable onReplies;
 
-    /** The queues that have calls. */
-    private final Map<Long, PartitionQueue> queues = new LinkedHashMap<>();
+    /** The calls from the oldest one without a reply. */
+    private final Deque<Call> calls = new ArrayDeque<>();
 
-    private final Deque<QueuedCall> publishing = new ArrayDeque<>();
-    private final List<QueuedCall> spanning = new ArrayList<>();
+    /** The queues that have calls, by {@link Call#queue}. */
+    private final LongObjectMap<PartitionQueue> queues = new LongObjectHashMap<>();
+
+    /** Those of them with nothing in flight. */
+    private final Queue<PartitionQueue> idle =
+            new PriorityQueue<>((one, other) -> Long.compare(one.first().number, other.first().number));
+
+    private final Deque<PartitionQueue> spare = new ArrayDeque<>();
+    private final Deque<Call> publishing = new ArrayDeque<>();
+    private final List<Call> spanning = new ArrayList<>();
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
+    private RedisBatchMerger.Kind lastKind = new RedisBatchMerger.Kind(0, false, Caller.ANONYMOUS);
+    private Caller lastCaller = Caller.ANONYMOUS;
     private long added;
-    private int inFlight;
     private long reservedBytes;
 
-    /** @param onReplies called after the callbacks of a request */
+    /** @param onReplies called after the callbacks of a part */
     public PartitionQueues(
-            Cluster cluster, AckTracker ackTracker, ClientMemory.Account memory, int maxInFlight, Runnable onReplies) {
+            Cluster cluster,
+            RedisBatchMerger merger,
+            AckTracker ackTracker,
+            ClientMemory.Account memory,
+            int maxInFlight,
+            Runnable onReplies) {
         this.memory = memory;
         this.cluster = cluster;
+        this.merger = merger;
         this.ackTracker = ackTracker;
         this.maxInFlight = maxInFlight;
         this.onReplies = onReplies;
@@ -108,16 +87,25 @@ public final class PartitionQueues {
     }
 
     public void add(Call call, Consumer<Reply> callback) {
-        added++;
-        var queued = new QueuedCall(
-                added, call.spansPartitions() ? -added : call.partition(), call, callback, new ArrayList<>(0));
-        if (call.spansPartitions()) {
-            spanning.add(queued);
+        call.number = ++added;
+        call.callback = callback;
+        calls.addLast(call);
+        if (call.mode.spansPartitions()) {
+            spanning.add(call);
         }
-        queues.computeIfAbsent(queued.queue(), _ -> new PartitionQueue()).calls.addLast(queued);
-        if (call.kind() == Call.Kind.PUBLISH) {
-            publishing.addLast(queued);
+        if (call.mode.kind() == Call.Kind.PUBLISH) {
+            publishing.addLast(call);
         }
+        PartitionQueue queue = queues.get(call.queue());
+        if (queue == null) {
+            queue = spare.isEmpty() ? new PartitionQueue() : spare.pop();
+            queue.head = call;
+            queues.put(call.queue(), queue);
+            idle.add(queue);
+        } else {
+            Objects.requireNonNull(queue.tail).next = call;
+        }
+        queue.tail = call;
     }
 
     /**
@@ -127,187 +115,262 @@ public final class PartitionQueues {
      */
     public WorkerService.BlockedCommand block(Call call, ObjLongConsumer<Reply> callback) {
         RedisBatch request =
-                request(call, call.kind().writes(), List.of(call.atomicCommand().get()), List.of());
-        return cluster.block(
-                call.caller(),
-                request,
-                outcome -> callback.accept(
-                        replies(request, outcome).getFirst(),
-                        outcome instanceof RedisOutcome.Done done ? done.waitedNanos() : 0));
+                request(call, call.mode.kind().writes(), List.of(call.atomicCommand()), List.of(), lastPublished);
+        return cluster.block(call.mode.caller(), request, outcome -> {
+            track(call.partition, outcome);
+            callback.accept(reply(outcome, 0), outcome instanceof RedisOutcome.Done done ? done.waitedNanos() : 0);
+        });
     }
 
     /** The partition of the latest message that is still waiting. A message that follows it there needs no extra commit. */
     public Optional<Integer> publishingPartition() {
-        return Optional.ofNullable(publishing.peekLast())
-                .map(last -> last.call().partition());
+        return Optional.ofNullable(publishing.peekLast()).map(last -> last.partition);
     }
 
     /**
-     * Sends a request in the idle queue with the oldest call; returns whether there was one.
+     * Starts the idle queue with the oldest call; returns whether there was one.
      *
      * @param onlyOldest whether only the connection's oldest call may be sent, because too many replies wait for it
      */
     public boolean sendNext(boolean onlyOldest) {
-        PartitionQueue next = null;
-        long oldest = Long.MAX_VALUE;
-        if (inFlight < Math.min(maxInFlight, queues.size())) {
-            for (PartitionQueue queue : queues.values()) {
-                long number = queue.calls.getFirst().number();
-                oldest = Math.min(oldest, number);
-                if (!queue.isInFlight
-                        && (next == null || number < next.calls.getFirst().number())) {
-                    next = queue;
-                }
-                if (!queue.isInFlight && queue.calls.getFirst().call().spansPartitions()) {
-                    // The remaining queues were created later, and have only later calls.
-                    break;
-                }
-            }
-        }
+        PartitionQueue next = idle.peek();
         if (next == null
-                || ((onlyOldest || next.discardedBytes > 0)
-                        && next.calls.getFirst().number() != oldest)
-                || mustWait(next.calls.getFirst())
+                || queues.size() - idle.size() >= maxInFlight
+                || ((onlyOldest || next.discardedBytes > 0) && next.first().number != calls.getFirst().number)
+                || mustWait(next.first())
                 || (next.discardedBytes > 0 && !memory.acquire(next.discardedBytes))) {
             return false;
         }
         reservedBytes += next.discardedBytes;
-        send(next);
+        idle.remove().start();
         return true;
     }
 
     /** A message waits for all earlier calls to other partitions, and later calls to other partitions wait for it. */
-    private boolean mustWait(QueuedCall queued) {
-        if (!spanning.isEmpty() && followsPending(queued)) {
+    private boolean mustWait(Call call) {
+        if (!spanning.isEmpty() && followsPending(call)) {
             return true;
         }
-        long partition = queued.queue();
-        if (queued.call().kind() == Call.Kind.PUBLISH) {
-            return queues.entrySet().stream()
-                    .anyMatch(queue -> queue.getKey() != partition
-                            && queue.getValue().calls.getFirst().number() < queued.number());
+        if (call.mode.kind() == Call.Kind.PUBLISH) {
+            return queues.values().stream()
+                    .map(PartitionQueue::first)
+                    .anyMatch(other -> other.queue() != call.queue() && other.number < call.number);
         }
-        QueuedCall message = publishing.peekFirst();
-        return message != null && message.number() < queued.number() && message.queue() != partition;
+        Call message = publishing.peekFirst();
+        return message != null && message.number < call.number && message.queue() != call.queue();
     }
 
-    private boolean followsPending(QueuedCall queued) {
-        return queued.call().spansPartitions()
-                ? queues.values().stream()
-                        .takeWhile(queue -> queue.calls.getFirst().number() != queued.number())
-                        .flatMap(queue -> queue.calls.stream())
-                        .anyMatch(queued::follows)
-                : spanning.stream().anyMatch(queued::follows);
+    private boolean followsPending(Call call) {
+        return (call.mode.spansPartitions() ? calls.stream() : spanning.stream())
+                .takeWhile(earlier -> earlier.number < call.number)
+                .anyMatch(earlier -> earlier.callback != null && call.follows(earlier));
     }
 
-    private void send(PartitionQueue queue) {
-        queue.isInFlight = true;
-        inFlight++;
-        Call first = queue.calls.getFirst().call();
-
-        RedisBatch request = request(queue, first);
-        cluster.run(first.caller(), request, outcome -> {
-            List<Reply> replies = replies(request, outcome);
-            // A read can wait for memory without holding any, and run again.
-            long bytes = request.writes() ? 0 : Reply.memoryBytes(replies);
-            reservedBytes -= queue.discardedBytes;
-            boolean fitsLater =
-                    !memory.fits(bytes) && bytes <= cluster.settings().memory().maxReplyBytes();
-            queue.discardedBytes = bytes > 2 * queue.discardedBytes && fitsLater ? bytes : 0;
-            complete(queue, queue.discardedBytes > 0 ? List.of() : replies);
-        });
-    }
-
-    private RedisBatch request(PartitionQueue queue, Call first) {
-        List<AtomicCommand> atomicCommands = new ArrayList<>();
-        List<RedisBatch.Script> scripts = new ArrayList<>(0);
-        boolean writes = false;
-        long bytes = 0;
-        for (QueuedCall queued : queue.calls) {
-            Call call = queued.call();
-            if (!atomicCommands.isEmpty()
-                    && (call.database() != first.database()
-                            || !call.caller().equals(first.caller())
-                            || mustWait(queued))) {
-                break;
-            }
-            AtomicCommand atomicCommand = call.atomicCommand().get();
-            if (!atomicCommands.isEmpty() && atomicCommand.bytes() > REQUEST_BYTES) {
-                // A leader that has no memory for it would refuse the others too.
-                break;
-            }
-            atomicCommands.add(atomicCommand);
-            bytes += atomicCommand.bytes();
-            writes |= call.kind().writes();
-            for (RedisBatch.Script script : call.scripts()) {
-                if (!scripts.contains(script)) {
-                    scripts.add(script);
-                    bytes += script.source().map(Bytes::length).orElse(0);
-                }
-            }
-            if (call.kind() == Call.Kind.WATCH
-                    || bytes >= REQUEST_BYTES
-                    || atomicCommands.size() == RedisBatch.MAX_COMMANDS) {
-                break;
-            }
+    /** Clients at different addresses share a batch, unless the audit log has to tell them apart. */
+    private RedisBatchMerger.Kind kind(Call.Mode mode, boolean writes) {
+        if (lastKind.writes() != writes
+                || lastKind.database() != mode.database()
+                || !lastCaller.equals(mode.caller())) {
+            lastCaller = mode.caller();
+            lastKind = new RedisBatchMerger.Kind(
+                    mode.database(),
+                    writes,
+                    cluster.settings().access().auditsAllRequests() ? lastCaller : lastCaller.at(""));
         }
-        RedisBatch request = request(first, writes, atomicCommands, scripts);
-        return first.spansPartitions() ? request.acrossPartitions() : request;
+        return lastKind;
     }
 
     private RedisBatch request(
-            Call first, boolean writes, List<AtomicCommand> atomicCommands, List<RedisBatch.Script> scripts) {
+            Call first,
+            boolean writes,
+            List<AtomicCommand> atomicCommands,
+            List<RedisBatch.Script> scripts,
+            Optional<Publication.Predecessor> after) {
         return new RedisBatch(
-                first.partition(),
+                first.partition,
                 cluster.map().partitions(),
-                first.database(),
+                first.mode.database(),
                 cluster.maxValueBytes(),
                 writes,
                 atomicCommands,
                 scripts,
-                lastPublished,
-                Optional.empty());
+                after,
+                Optional.empty(),
+                Optional.empty(),
+                first.mode.spansPartitions());
     }
 
-    private List<Reply> replies(RedisBatch request, RedisOutcome outcome) {
-        int count = request.atomicCommands().size();
-        return switch (outcome) {
-            case RedisOutcome.Done done -> {
-                if (done.acks() > 0) {
-                    ackTracker.applied(request, done.acks(), cluster.map());
-                }
-                if (done.publishedIndex() > 0) {
-                    lastPublished =
-                            Optional.of(new Publication.Predecessor(request.partition(), done.publishedIndex()));
-                }
-                yield done.replies();
+    private void track(int partition, RedisOutcome outcome) {
+        if (outcome instanceof RedisOutcome.Done done) {
+            if (done.acks() > 0) {
+                ackTracker.applied(partition, done.acks(), cluster.map());
             }
-            case RedisOutcome.NotServed(Problem problem, String detail) ->
-                Collections.nCopies(count, Errors.ofRead(problem, detail));
-            case RedisOutcome.Unknown _ -> Collections.nCopies(count, Errors.of(new Outcome.Unknown("")));
+            if (done.publishedIndex() > 0) {
+                lastPublished = Optional.of(new Publication.Predecessor(partition, done.publishedIndex()));
+            }
+        }
+    }
+
+    private static Reply reply(RedisOutcome outcome, int index) {
+        return switch (outcome) {
+            case RedisOutcome.Done done -> done.replies().get(index);
+            case RedisOutcome.NotServed(Problem problem, String detail) -> Errors.ofRead(problem, detail);
+            case RedisOutcome.Unknown _ -> Errors.of(new Outcome.Unknown(""));
             case RedisOutcome.ScriptMissing _, RedisOutcome.Blocked _, RedisOutcome.Woken _ ->
                 throw new IllegalStateException("the gateway handles " + outcome);
         };
     }
 
-    /** Calls without a reply stay in the queue for the next request. */
-    private void complete(PartitionQueue queue, List<Reply> replies) {
-        long id = queue.calls.getFirst().queue();
-        for (Reply reply : replies) {
-            QueuedCall done = queue.calls.removeFirst();
-            if (done.call().kind() == Call.Kind.PUBLISH) {
-                publishing.removeFirst();
-            }
-            if (done.call().spansPartitions()) {
-                spanning.removeIf(each -> each.number() == done.number());
-            }
-            done.callback().accept(reply);
+    /** A linked list of calls without a reply. Its first calls are the part in flight. */
+    private final class PartitionQueue extends RedisBatchMerger.Part implements Consumer<RedisOutcome> {
+        @Nullable Call head;
+
+        @Nullable Call tail;
+
+        /** The size of the replies that were discarded for lack of memory, until their calls have run again. */
+        long discardedBytes;
+
+        private int started;
+        private long startNanos;
+        private long timeoutMillis;
+        private boolean writes;
+        private List<RedisBatch.Script> scripts = List.of();
+        private Optional<Publication.Predecessor> after = Optional.empty();
+
+        Call first() {
+            return Objects.requireNonNull(head);
         }
-        queue.isInFlight = false;
-        inFlight--;
-        if (queue.calls.isEmpty()) {
-            queues.remove(id);
+
+        void start() {
+            startNanos = System.nanoTime();
+            timeoutMillis = cluster.settings().commandTimeoutMillis();
+            started = 0;
+            writes = false;
+            after = lastPublished;
+            long bytes = 0;
+            for (Call call = head; call != null && (started == 0 || mayJoin(call)); call = call.next) {
+                started++;
+                bytes += call.atomicCommand().bytes() + (call.mode.scripts().isEmpty() ? 0 : addScripts(call));
+                writes |= call.mode.kind().writes();
+                if (call.mode.kind() == Call.Kind.WATCH || bytes >= PART_BYTES || started == RedisBatch.MAX_COMMANDS) {
+                    break;
+                }
+            }
+            Call.Mode mode = first().mode;
+            boolean isAlone = mode.spansPartitions()
+                    || !scripts.isEmpty()
+                    || after.isPresent()
+                    || bytes > RedisBatchMerger.MAX_PART_BYTES;
+            merger.add(this, started, isAlone ? null : kind(mode, writes));
         }
-        onReplies.run();
+
+        /** A leader that has no memory for a large call would refuse the others too. */
+        private boolean mayJoin(Call call) {
+            Call.Mode mode = first().mode;
+            return call.mode.database() == mode.database()
+                    && call.mode.caller().equals(mode.caller())
+                    && !mustWait(call)
+                    && call.atomicCommand().bytes() <= PART_BYTES;
+        }
+
+        /** Returns the size of the scripts that are new in this part. */
+        private long addScripts(Call call) {
+            long bytes = 0;
+            scripts = scripts.isEmpty() ? new ArrayList<>(1) : scripts;
+            for (RedisBatch.Script script : call.mode.scripts()) {
+                if (!scripts.contains(script)) {
+                    scripts.add(script);
+                    bytes += script.source().map(Bytes::length).orElse(0);
+                }
+            }
+            return bytes;
+        }
+
+        @Override
+        protected int partition() {
+            return first().partition;
+        }
+
+        @Override
+        protected void addCommandsTo(List<AtomicCommand> batch) {
+            int left = started;
+            for (Call call = head; call != null && left-- > 0; call = call.next) {
+                batch.add(call.atomicCommand());
+            }
+        }
+
+        @Override
+        protected void send(List<AtomicCommand> batch) {
+            cluster.runOnce(
+                    first().mode.caller(), request(first(), writes, batch, scripts, after), timeoutMillis, this);
+        }
+
+        @Override
+        public void accept(RedisOutcome outcome) {
+            merger.distribute(this, outcome);
+        }
+
+        @Override
+        protected void ended(RedisOutcome outcome, int from, int to) {
+            try {
+                if (!Cluster.isOverloaded(outcome)
+                        || !cluster.retryLater(startNanos, cluster.settings().commandTimeoutMillis(), this::retry)) {
+                    track(partition(), outcome);
+                    complete(outcome, from, keepsReplies(outcome, from, to) ? to : from);
+                }
+            } catch (RuntimeException failure) {
+                cluster.fail(failure);
+            }
+        }
+
+        private void retry(long leftMillis) {
+            timeoutMillis = leftMillis;
+            merger.add(this, started, null);
+        }
+
+        /** A read can wait for memory without holding any, and run again. */
+        private boolean keepsReplies(RedisOutcome outcome, int from, int to) {
+            long bytes = 0;
+            for (int index = from; !writes && index < to; index++) {
+                bytes += Reply.memoryBytes(reply(outcome, index));
+            }
+            reservedBytes -= discardedBytes;
+            boolean fitsLater =
+                    !memory.fits(bytes) && bytes <= cluster.settings().memory().maxReplyBytes();
+            discardedBytes = bytes > 2 * discardedBytes && fitsLater ? bytes : 0;
+            return discardedBytes == 0;
+        }
+
+        /** Calls without a reply stay for the next part. A callback may add calls, so its own is unlinked after it. */
+        private void complete(RedisOutcome outcome, int from, int to) {
+            long id = first().queue();
+            for (int index = from; index < to; index++) {
+                Call done = first();
+                Objects.requireNonNull(done.callback).accept(reply(outcome, index));
+                done.callback = null;
+                head = done.next;
+                done.next = null;
+                if (done.mode.kind() == Call.Kind.PUBLISH) {
+                    publishing.removeFirst();
+                }
+                if (done.mode.spansPartitions()) {
+                    spanning.remove(done);
+                }
+            }
+            while (!calls.isEmpty() && calls.getFirst().callback == null) {
+                calls.removeFirst();
+            }
+            scripts = List.of();
+            if (head != null) {
+                idle.add(this);
+            } else {
+                tail = null;
+                queues.remove(id);
+                if (spare.size() < MAX_SPARE_QUEUES) {
+                    spare.push(this);
+                }
+            }
+            onReplies.run();
+        }
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.server.redis.protocol;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,9 +43,14 @@ public final class CommandDecoder {
     private static final int MIN_CAPACITY = 1 << 10;
     private static final byte[] NO_BYTES = {};
     private static final int NO_LINE = -1;
+    private static final int NO_NUMBER = Integer.MIN_VALUE;
+    private static final int MAX_NAME_BYTES = 32;
+    private static final int MAX_REUSED_ARGUMENTS = 64;
 
     private int maxFrameBytes;
     private byte[] buffer = NO_BYTES;
+    private boolean isBorrowed;
+    private Bytes lastName = Bytes.EMPTY;
     private int start;
     private int end;
     private int scanned;
@@ -66,31 +71,51 @@ public final class CommandDecoder {
         maxFrameBytes = bytes;
     }
 
-    /** The caller must not change the chunk afterwards. */
-    public void add(byte[] chunk) {
+    /** Adds the start of an array, which the caller must not change before {@link #detach}. */
+    public void add(byte[] chunk, int length) {
         if (buffer.length == 0) {
             buffer = chunk;
-            end = chunk.length;
+            end = length;
+            isBorrowed = true;
             return;
         }
-        if (end + chunk.length > buffer.length) {
-            ensureCapacity(chunk.length);
+        detach();
+        if (end + length > buffer.length) {
+            ensureCapacity(length);
         }
-        System.arraycopy(chunk, 0, buffer, end, chunk.length);
-        end += chunk.length;
+        System.arraycopy(chunk, 0, buffer, end, length);
+        end += length;
+    }
+
+    /** Copies what has not been decoded out of the caller's array. */
+    public void detach() {
+        if (isBorrowed) {
+            shrink();
+        }
+    }
+
+    private void shrink() {
+        moveTo(start == end ? NO_BYTES : new byte[bulkBytes > end - start ? grownBytes() : end - start]);
+    }
+
+    /** An announced length alone takes no memory. */
+    private int grownBytes() {
+        return bulkBytes > end - start
+                ? Math.min(bulkBytes + Math.min(MAX_LINE_BYTES, bulkBytes / 8) + 2, (end - start) * 2)
+                : (end - start) * 2;
     }
 
     private void ensureCapacity(int more) {
         int needed = end - start + more;
-        int wanted =
-                bulkBytes > end - start ? Math.min(bulkBytes + MAX_LINE_BYTES, (end - start) * 2) : (end - start) * 2;
-        moveTo(needed <= buffer.length ? buffer : new byte[Math.max(needed, wanted)]);
+
+        moveTo(needed <= buffer.length ? buffer : new byte[Math.max(needed, grownBytes())]);
     }
 
     private void moveTo(byte[] target) {
         int buffered = end - start;
         System.arraycopy(buffer, start, target, 0, buffered);
         buffer = target;
+        isBorrowed = false;
         scanned -= start;
         start = 0;
         end = buffered;
@@ -129,8 +154,8 @@ public final class CommandDecoder {
         }
         // The buffer of a large argument must not outlive it.
         int spareBytes = found instanceof Decoded.NeedsMore ? MIN_CAPACITY : MAX_LINE_BYTES;
-        if (start == end || buffer.length > 2 * (end - start) + spareBytes) {
-            moveTo(start == end ? NO_BYTES : new byte[end - start]);
+        if (start == end || (!isBorrowed && buffer.length > 2 * (end - start) + spareBytes)) {
+            shrink();
         }
         return found;
     }
@@ -163,9 +188,13 @@ public final class CommandDecoder {
 
     private Decoded find() {
         while (true) {
-            Optional<Decoded> found = argumentsLeft == 0 ? begin() : argument();
+            boolean isBegun = argumentsLeft > 0;
+            Optional<Decoded> found = isBegun ? argument() : begin();
             if (found.isPresent()) {
                 return found.get();
+            }
+            if (isBegun && argumentsLeft == 0) {
+                return complete();
             }
         }
     }
@@ -192,11 +221,11 @@ public final class CommandDecoder {
     }
 
     private Optional<Decoded> multibulk(int from, int to) {
-        Optional<Integer> count = number(from, to);
-        if (count.isEmpty() || count.get() > maxFrameBytes / ARGUMENT_BYTES) {
+        int count = number(from, to);
+        if (count == NO_NUMBER || count > maxFrameBytes / ARGUMENT_BYTES) {
             return Optional.of(protocolError("invalid multibulk length"));
         }
-        argumentsLeft = Math.max(0, count.get());
+        argumentsLeft = Math.max(0, count);
         return Optional.empty();
     }
 
@@ -234,15 +263,30 @@ public final class CommandDecoder {
         if (buffer[contentEnd] != '\r' || buffer[contentEnd + 1] != '\n') {
             return Optional.of(protocolError("an argument does not end where its length says"));
         }
+        boolean keepsBuffer = !isBorrowed && buffer.length - bulkBytes < bulkBytes / 4;
         if (!isSkipping) {
-            args.add(Bytes.copyOf(buffer, start, bulkBytes));
+            args.add(keepsBuffer ? Bytes.wrap(buffer, start, bulkBytes) : copyArgument());
         }
         frameBytes += bulkBytes;
         start = contentEnd + 2;
         scanned = start;
         bulkBytes = NO_LINE;
         argumentsLeft--;
-        return argumentsLeft > 0 ? Optional.empty() : Optional.of(complete());
+        if (keepsBuffer) {
+            shrink();
+        }
+        return Optional.empty();
+    }
+
+    /** Most commands have the name of the previous one. */
+    private Bytes copyArgument() {
+        if (!args.isEmpty() || bulkBytes > MAX_NAME_BYTES) {
+            return Bytes.copyOf(buffer, start, bulkBytes);
+        }
+        if (!lastName.equalTo(buffer, start, bulkBytes)) {
+            lastName = Bytes.copyOf(buffer, start, bulkBytes);
+        }
+        return lastName;
     }
 
     private Optional<Decoded> argumentLength() {
@@ -257,26 +301,32 @@ public final class CommandDecoder {
             return incompleteLine("too big bulk count string");
         }
         int contentEnd = buffer[lineEnd - 1] == '\r' ? lineEnd - 1 : lineEnd;
-        Optional<Integer> length = number(start + 1, contentEnd);
-        if (length.isEmpty()
-                || length.get() < 0
-                || length.get() > Math.min(MAX_BULK_BYTES, maxFrameBytes - frameBytes)) {
+        int length = number(start + 1, contentEnd);
+        if (length < 0 || length > Math.min(MAX_BULK_BYTES, maxFrameBytes - frameBytes)) {
             return Optional.of(protocolError("invalid bulk length"));
         }
-        bulkBytes = length.get();
+        bulkBytes = length;
         start = lineEnd + 1;
         scanned = start;
         return Optional.empty();
     }
 
     private Decoded complete() {
-        Decoded complete = isSkipping
-                ? new Decoded.Skipped()
-                : new Decoded.Complete(Collections.unmodifiableList(args), frameBytes);
+        Decoded complete = isSkipping ? new Decoded.Skipped() : new Decoded.Complete(takeArguments(), frameBytes);
         isSkipping = false;
-        args = new ArrayList<>();
         frameBytes = 0;
         return complete;
+    }
+
+    private List<Bytes> takeArguments() {
+        List<Bytes> taken = args.size() == 2
+                ? List.of(args.get(0), args.get(1))
+                : Arrays.asList(args.toArray(new Bytes[args.size()]));
+        if (args.size() > MAX_REUSED_ARGUMENTS) {
+            args = new ArrayList<>();
+        }
+        args.clear();
+        return taken;
     }
 
     /** Finds the end of the line that starts at {@link #start}, without rescanning any byte. */
@@ -290,19 +340,19 @@ public final class CommandDecoder {
         return NO_LINE;
     }
 
-    private Optional<Integer> number(int from, int to) {
+    private int number(int from, int to) {
         int first = from < to && buffer[from] == '-' ? from + 1 : from;
         if (first >= to || to - first > 9) {
-            return Optional.empty();
+            return NO_NUMBER;
         }
         int number = 0;
         for (int at = first; at < to; at++) {
             if (buffer[at] < '0' || buffer[at] > '9') {
-                return Optional.empty();
+                return NO_NUMBER;
             }
             number = number * 10 + (buffer[at] - '0');
         }
-        return Optional.of(first > from ? -number : number);
+        return first > from ? -number : number;
     }
 
     private static String shown(byte found) {

@@ -12,7 +12,7 @@ public final class ReplyBuffer {
     public static final int LARGE_BYTES = 2 << 20;
 
     static final int CHUNK_BYTES = 256 << 10;
-    private static final int FIRST_BUFFER_BYTES = 256;
+    private static final int FIRST_BUFFER_BYTES = 2 << 10;
 
     private sealed interface Segment {
         record Encoded(ByteBuf chunk) implements Segment {}

@@ -21,7 +21,7 @@ public final class ReplyWriter {
     /** Adds maps and a null type; clients opt in with HELLO. */
     public static final int RESP3 = 3;
 
-    private static final byte[] LINE_END = {'\r', '\n'};
+    private static final int LINE_END = '\r' << Byte.SIZE | '\n';
     private static final String TEXT_FORMAT = "txt:";
 
     private final int version;
@@ -44,7 +44,7 @@ public final class ReplyWriter {
                 out.writeBytes(string.limit(
                         Math.min(string.capacity(), string.position() + chunkBytes - out.readableBytes())));
                 if (string.position() == string.capacity()) {
-                    out.writeBytes(LINE_END);
+                    out.writeShort(LINE_END);
                     string = null;
                 }
             } else if (open.element().hasNext()) {
@@ -77,8 +77,10 @@ public final class ReplyWriter {
             case Reply.Int(long number) -> number(out, ':', number);
             case Reply.Bulk(var bytes) -> {
                 number(out, '$', bytes.length());
-                out.writeBytes(bytes.asBuffer());
-                out.writeBytes(LINE_END);
+                out.ensureWritable(bytes.length() + Short.BYTES);
+                bytes.putTo(out.internalNioBuffer(out.writerIndex(), bytes.length()));
+                out.writerIndex(out.writerIndex() + bytes.length());
+                out.writeShort(LINE_END);
             }
             case Reply.Verbatim(String text) -> text(text, version, out);
             case Reply.Null _ -> line(out, version == RESP3 ? '_' : '$', version == RESP3 ? "" : "-1");
@@ -118,7 +120,7 @@ public final class ReplyWriter {
         byte[] bytes = (marked ? TEXT_FORMAT + text : text).getBytes(StandardCharsets.UTF_8);
         number(out, marked ? '=' : '$', bytes.length);
         out.writeBytes(bytes);
-        out.writeBytes(LINE_END);
+        out.writeShort(LINE_END);
     }
 
     private static Iterator<Reply> pairs(List<Map.Entry<Reply, Reply>> pairs, int version, ByteBuf out) {
@@ -135,12 +137,22 @@ public final class ReplyWriter {
     private static void line(ByteBuf out, char kind, String text) {
         out.writeByte(kind);
         ByteBufUtil.writeUtf8(out, text.replace('\r', ' ').replace('\n', ' '));
-        out.writeBytes(LINE_END);
+        out.writeShort(LINE_END);
     }
 
     private static void number(ByteBuf out, char kind, long number) {
         out.writeByte(kind);
-        ByteBufUtil.writeAscii(out, Long.toString(number));
-        out.writeBytes(LINE_END);
+        if (number < 0) {
+            out.writeByte('-');
+        }
+        digits(out, number);
+        out.writeShort(LINE_END);
+    }
+
+    private static void digits(ByteBuf out, long number) {
+        if (number / 10 != 0) {
+            digits(out, number / 10);
+        }
+        out.writeByte('0' + (int) Math.abs(number % 10));
     }
 }

@@ -86,7 +86,7 @@ final class IdempotencyJournal {
     }
 
     private static String put(Bytes key, Record record) {
-        byte[] encoded = RecordCodecV1.toArray(record);
+        byte[] encoded = RecordCodecV1.encode(record).toArray();
         return "+" + JsonNames.encode(key) + "=" + Base64.getEncoder().encodeToString(encoded);
     }
 }

@@ -23,9 +23,12 @@ final class DataKeys {
 
     static byte[] of(int partition, int keyGeneration, Bytes key) {
         byte[] encoded = new byte[PREFIX_BYTES + key.length()];
-        ByteBuffer.wrap(encoded).putInt(partition).putInt(keyGeneration);
-        key.copyTo(encoded, PREFIX_BYTES);
+        put(ByteBuffer.wrap(encoded), partition, keyGeneration, key);
         return encoded;
+    }
+
+    static void put(ByteBuffer target, int partition, int keyGeneration, Bytes key) {
+        key.putTo(target.putInt(partition).putInt(keyGeneration));
     }
 
     /** The inclusive lower bound of a key generation. */

@@ -104,11 +104,15 @@ final class DatabaseStore implements KeyValueStore {
                 KeyRanges dropped = KeyRanges.NONE;
                 long earliestExpiry = Record.NEVER;
                 for (StoredChange change : changes) {
-                    dropped = change.dropsCollection() ? drop(batch, next, change.key(), dropped) : dropped;
-                    add(batch, next, change);
-                    earliestExpiry = Math.min(
-                            earliestExpiry,
-                            change.record().map(Record::expiresMillis).orElse(Record.NEVER));
+                    if (change.dropsCollection()) {
+                        dropped = drop(batch, next, change.key(), dropped);
+                    } else if (change.encoded().isEmpty()) {
+                        batch.deleteRecord(
+                                meta.partition(), next.keyGeneration(), new SpaceKey(change.space(), change.key()));
+                    } else {
+                        earliestExpiry = Math.min(
+                                earliestExpiry, batch.putRecord(meta.partition(), next.keyGeneration(), change));
+                    }
                 }
                 batch.deleteKeys(dropped);
                 deleted = deleted.union(dropped);
@@ -163,17 +167,6 @@ final class DatabaseStore implements KeyValueStore {
         List<Bytes> bounds = one.union(other).bounds();
         return new KeyRanges(
                 bounds.size() <= 2 * MAX_COMPACTED_RANGES ? bounds : List.of(bounds.getFirst(), bounds.getLast()));
-    }
-
-    private static void add(RocksBatch batch, ReplicaState state, StoredChange change) {
-        int partition = state.meta().partition();
-        SpaceKey at = new SpaceKey(change.space(), change.key());
-        Optional<Record> record = change.record();
-        if (record.isPresent()) {
-            batch.putRecord(partition, state.keyGeneration(), at, record.get());
-        } else if (!change.dropsCollection()) {
-            batch.deleteRecord(partition, state.keyGeneration(), at);
-        }
     }
 
     /** Also compacts the ranges that were cleared, because RocksDB would not reclaim that space promptly. */

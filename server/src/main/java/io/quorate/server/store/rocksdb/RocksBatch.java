@@ -1,20 +1,32 @@
 package io.quorate.server.store.rocksdb;
 
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
+import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
+import java.nio.ByteBuffer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /** An atomic write batch. Used by one thread, which must hold a database permit. */
 final class RocksBatch implements AutoCloseable {
+    private static final int MAX_STAGED_BYTES = 128 << 10;
+
+    /** RocksDB reads a part of a buffer only if it is direct. */
+    private record Staging(ByteBuffer key, ByteBuffer value) {}
+
+    private static final ThreadLocal<Staging> STAGING = ThreadLocal.withInitial(() -> new Staging(
+            ByteBuffer.allocateDirect(DataKeys.PREFIX_BYTES + Limits.MAX_KEY_BYTES),
+            ByteBuffer.allocateDirect(MAX_STAGED_BYTES)));
+
     private final RocksDatabase database;
     private final WriteBatch content;
     private final ByteWriter writer = new ByteWriter();
@@ -24,18 +36,40 @@ final class RocksBatch implements AutoCloseable {
         this.content = new WriteBatch(expectedBytes);
     }
 
-    /** Puts a record, and its expiry index entry if it has a TTL. */
     void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {
         writer.clear();
         RecordCodecV1.write(writer, record);
-        put(
-                RocksFamily.of(at.space()),
-                DataKeys.of(partition, DataKeys.generation(at.space(), keyGeneration), at.key()),
-                writer.toArray());
-        if (record.expiresMillis() != Record.NEVER) {
-            Due due = new Due(at.space(), at.key(), record.expiresMillis());
+        putRecord(partition, keyGeneration, new StoredChange(at.space(), at.key(), writer.view()));
+    }
+
+    /** Puts a record, and its expiry index entry if it has a TTL; returns its expiry time. */
+    long putRecord(int partition, int keyGeneration, StoredChange change) {
+        RocksFamily family = RocksFamily.of(change.space());
+        int generation = DataKeys.generation(change.space(), keyGeneration);
+        if (change.encoded().length() > MAX_STAGED_BYTES) {
+            put(
+                    family,
+                    DataKeys.of(partition, generation, change.key()),
+                    change.encoded().toArray());
+        } else {
+            Staging staging = STAGING.get();
+            DataKeys.put(staging.key().clear(), partition, generation, change.key());
+            change.encoded().putTo(staging.value().clear());
+            try {
+                content.put(
+                        database.handle(family),
+                        staging.key().flip(),
+                        staging.value().flip());
+            } catch (RocksDBException e) {
+                throw database.failed("building a batch", e);
+            }
+        }
+        long expiresMillis = change.expiresMillis();
+        if (expiresMillis != Record.NEVER) {
+            Due due = new Due(change.space(), change.key(), expiresMillis);
             put(RocksFamily.EXPIRY, ExpiryKeys.of(partition, keyGeneration, due), new byte[0]);
         }
+        return expiresMillis;
     }
 
     /** Deletes a record. Its expiry index entry is removed lazily, when it falls due. */

@@ -3,7 +3,6 @@ package io.quorate.server.wiring.worker;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.WatchOutcome;
-import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.FeedOutcome;
@@ -35,8 +34,13 @@ final class MessageBatcher {
     private static final String CONGESTED = "the connection between the workers is congested";
 
     private static final class Batch<T> {
-        private List<T> items = new ArrayList<>();
+        private final List<T> items = new ArrayList<>();
         private long bytes;
+
+        void clear() {
+            items.clear();
+            bytes = 0;
+        }
     }
 
     private record Watched(long requestId, ClientReply.Watched content) {}
@@ -74,8 +78,8 @@ final class MessageBatcher {
         return switch (request) {
             case Replication.Append append -> {
                 long bytes = 0;
-                for (Entry entry : append.entries()) {
-                    bytes += EntryCodecV1.upperBoundBytes(entry);
+                for (int index = 0; index < append.entries().size(); index++) {
+                    bytes += EntryCodecV1.upperBoundBytes(append.entries().get(index));
                 }
                 yield bytes;
             }
@@ -168,19 +172,22 @@ final class MessageBatcher {
 
     private void flushRequests(String worker, Batch<Replication.Request> batch) {
         if (!batch.items.isEmpty()) {
-            links.request(worker, encode(new Message.ReplicationRequests(drain(batch))));
+            links.request(worker, encode(new Message.ReplicationRequests(batch.items)));
+            batch.clear();
         }
     }
 
     private void flushReplies(String worker, Batch<Replication.Reply> batch) {
         if (!batch.items.isEmpty()) {
-            links.reply(worker, encode(new Message.ReplicationReplies(drain(batch))));
+            links.reply(worker, encode(new Message.ReplicationReplies(batch.items)));
+            batch.clear();
         }
     }
 
     private void flushDirectiveReplies(String controller, Batch<DirectiveReply> batch) {
         if (!batch.items.isEmpty()) {
-            links.reply(controller, encode(new Message.DirectiveReplies(drain(batch))));
+            links.reply(controller, encode(new Message.DirectiveReplies(batch.items)));
+            batch.clear();
         }
     }
 
@@ -188,12 +195,5 @@ final class MessageBatcher {
         writer.clear();
         MessageCodecV1.write(writer, message);
         return writer.toBytes();
-    }
-
-    private static <T> List<T> drain(Batch<T> batch) {
-        List<T> items = batch.items;
-        batch.items = new ArrayList<>();
-        batch.bytes = 0;
-        return items;
     }
 }

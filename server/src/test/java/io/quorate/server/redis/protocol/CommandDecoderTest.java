@@ -43,9 +43,9 @@ class CommandDecoderTest {
         for (int cut = 0; cut <= bytes.length; cut++) {
             CommandDecoder decoder = new CommandDecoder(FRAME_BYTES);
             List<Decoded> found = new ArrayList<>();
-            decoder.add(Arrays.copyOfRange(bytes, 0, cut));
+            add(decoder, Arrays.copyOfRange(bytes, 0, cut));
             found.addAll(all(decoder));
-            decoder.add(Arrays.copyOfRange(bytes, cut, bytes.length));
+            add(decoder, Arrays.copyOfRange(bytes, cut, bytes.length));
             found.addAll(all(decoder));
             assertThat(found).as("split at %d", cut).isEqualTo(expected);
             assertThat(decoder.hasPartialCommand()).isFalse();
@@ -57,7 +57,7 @@ class CommandDecoderTest {
         CommandDecoder decoder = new CommandDecoder(FRAME_BYTES);
         List<Decoded> found = new ArrayList<>();
         for (byte each : bytes(PIPELINE)) {
-            decoder.add(new byte[] {each});
+            add(decoder, new byte[] {each});
             found.addAll(all(decoder));
         }
         assertThat(found).isEqualTo(all(whole(PIPELINE)));
@@ -80,7 +80,7 @@ class CommandDecoderTest {
         String text = sent.replace("#1000", "x".repeat(1_000)).replace("|", "\r\n");
         CommandDecoder decoder = whole(text);
         assertThat(decoder.next()).isEqualTo(new Decoded.Malformed("Protocol error: " + reason));
-        decoder.add(bytes("PING\r\n"));
+        add(decoder, bytes("PING\r\n"));
         assertThat(decoder.next()).isInstanceOf(Decoded.Malformed.class);
     }
 
@@ -120,8 +120,16 @@ class CommandDecoderTest {
 
     private static CommandDecoder whole(String text) {
         CommandDecoder decoder = new CommandDecoder(FRAME_BYTES);
-        decoder.add(bytes(text));
+        add(decoder, bytes(text));
         return decoder;
+    }
+
+    /** Overwrites the array as soon as a connection may. */
+    private static void add(CommandDecoder decoder, byte[] chunk) {
+        byte[] shared = Arrays.copyOf(chunk, chunk.length + 7);
+        decoder.add(shared, chunk.length);
+        decoder.detach();
+        Arrays.fill(shared, (byte) 0);
     }
 
     private static byte[] bytes(String text) {
@@ -152,8 +160,8 @@ class CommandDecoderTest {
             any[i] = (byte) i;
         }
         CommandDecoder decoder = whole("*1\r\n$256\r\n");
-        decoder.add(any);
-        decoder.add(bytes("\r\n"));
+        add(decoder, any);
+        add(decoder, bytes("\r\n"));
         assertThat(decoder.next()).isEqualTo(new Decoded.Complete(List.of(Bytes.wrap(any)), 256));
     }
 }

@@ -1,0 +1,115 @@
+package io.quorate.core.wire;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Space;
+import io.quorate.core.log.SystemKeys;
+
+/**
+ * A cursor over the changes of an {@linkplain EntryCodecV1 encoded entry}, which creates no objects for them. It reads
+ * the <em>plain</em> changes, which most entries consist of: those that delete a key or a page, or set one or a retry record
+ * to a short value of a common content type.
+ */
+public final class PlainChanges {
+    /** A plain value is shorter than this. */
+    public static final int VALUE_BYTES_LIMIT = 16 << 10;
+
+    /** The numbers before the count of changes. */
+    private static final int HEADER_FIELDS = 5;
+
+    private final ByteReader reader;
+    private int left;
+    private Space space = Space.KEYS;
+    private int keyStart;
+    private int keyEnd;
+
+    /** The fields of the record: its head, its time relative to the entry's, and where the others start. */
+    private int head;
+
+    private long modifiedMillis;
+    private int restStart;
+    private int valueBytes;
+
+    /** @param count the changes that follow the reader's position */
+    PlainChanges(ByteReader reader, int count) {
+        this.reader = reader;
+        this.left = count;
+    }
+
+    /** The entry must be {@linkplain Entry#plain plain}. */
+    public static PlainChanges of(Entry entry) {
+        ByteReader reader = new ByteReader(EntryCodecV1.encode(entry));
+        for (int field = 0; field < HEADER_FIELDS; field++) {
+            reader.varint();
+        }
+        int count = reader.nonNegativeInt();
+        return new PlainChanges(
+                reader, count - (EntryCodecV1.readOffset(reader, count).isNone() ? 0 : 1));
+    }
+
+    public boolean hasNext() {
+        return left > 0;
+    }
+
+    /** Moves to the next change; returns false if it is not both plain and valid. */
+    public boolean next() {
+        left--;
+        int kind = reader.u8();
+        switch (kind) {
+            case EntryCodecV1.PUT, EntryCodecV1.DELETE -> space = Space.KEYS;
+            case EntryCodecV1.PUT_PAGE, EntryCodecV1.DELETE_PAGE -> space = Space.PAGES;
+            case EntryCodecV1.RENEW_SESSION -> space = Space.SYSTEM;
+            default -> {
+                return false;
+            }
+        }
+        int keyBytes = reader.skipBytes(Limits.MAX_KEY_BYTES);
+        keyEnd = reader.position();
+        keyStart = keyEnd - keyBytes;
+        valueBytes = 0;
+        return keyBytes > 0
+                && (space != Space.SYSTEM || SystemKeys.isRetryId(key()))
+                && (kind == EntryCodecV1.DELETE || kind == EntryCodecV1.DELETE_PAGE || skipRecord());
+    }
+
+    private boolean skipRecord() {
+        head = reader.u8();
+        if (!ValueCodecV1.hasCommonType(head & ~RecordCodecV1.EXPIRES)) {
+            return false;
+        }
+        modifiedMillis = reader.zigzag();
+        restStart = reader.position();
+        if ((head & RecordCodecV1.EXPIRES) != 0) {
+            reader.zigzag();
+        }
+        valueBytes = reader.skipBytes(WireLimits.MAX_VALUE_BYTES);
+        return valueBytes < VALUE_BYTES_LIMIT;
+    }
+
+    public Space space() {
+        return space;
+    }
+
+    /** Returns a view of the encoding. */
+    public Bytes key() {
+        return reader.between(keyStart, keyEnd);
+    }
+
+    public boolean isDeletion() {
+        return reader.position() == keyEnd;
+    }
+
+    /** The size of the key and the value. */
+    public int dataBytes() {
+        return keyEnd - keyStart + valueBytes;
+    }
+
+    /** Writes the record as {@link RecordCodecV1#write} would. */
+    public void writeRecord(ByteWriter writer, Entry entry) {
+        RecordCodecV1.writeHeader(writer, entry.term(), entry.index());
+        writer.u8(head);
+        writer.zigzag(entry.logTimeMillis() + modifiedMillis);
+        reader.copySince(restStart, writer);
+    }
+}
