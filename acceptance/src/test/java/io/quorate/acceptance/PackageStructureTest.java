@@ -32,7 +32,7 @@ class PackageStructureTest {
                     "core",
                     "access cluster log collection redis redis.collection redis.stream redis.transfer "
                             + "redis.delivery redis.command "
-                            + "backup transaction message scan activity port wire watch controller.state "
+                            + "backup transaction message scan activity wire port watch controller.state "
                             + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lock replica.poll replica.lead replica worker"),

@@ -69,6 +69,11 @@ public final class ClusterUnderTest implements AutoCloseable {
         return start(name, Stream.of(flags), Map.of());
     }
 
+    /** Like {@link #inOneProcess}, with options for its JVM. */
+    public static ClusterUnderTest withJavaOptions(String name, String options, String... flags) {
+        return start(name, Stream.of(flags), Map.of("QUORATE_JAVA_OPTS", options));
+    }
+
     /** Starts one worker and a controller in one process with the given heap size. */
     public static ClusterUnderTest withHeap(String name, String heap, String... flags) {
         return start(
@@ -110,6 +115,10 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     private Path output() {
         return directory.resolve("up.txt");
+    }
+
+    public long pid() {
+        return up.pid();
     }
 
     public Path directory() {

@@ -444,7 +444,8 @@ public final class Keyspace {
      */
     public void releasePages(Function<Bytes, Optional<Value>> replaced) {
 
-        for (UsedKey used : usedKeys) {
+        for (int index = 0; index < usedKeys.size(); index++) {
+            UsedKey used = usedKeys.get(index);
             if (used.isChanged() && budget.charge(0)) {
                 Bytes id = used.replacedId;
                 if (id == null) {

@@ -227,11 +227,10 @@ public final class PageOverlay implements PageSource, PageSink {
     }
 
     public int changes() {
-        int count = written.size();
-        for (PageNumbers pages : freed.values()) {
-            count += pages.size();
-        }
-        return count;
+        return written.size()
+                + (freed.isEmpty()
+                        ? 0
+                        : freed.values().stream().mapToInt(PageNumbers::size).sum());
     }
 
     /** Whether the partition did not supply a page, so that the atomic command's result is invalid. */

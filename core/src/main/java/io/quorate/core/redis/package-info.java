@@ -7,10 +7,9 @@
  *
  * <ol>
  * <li>{@code server.redis}: {@code CommandDispatcher} looks the command up and authorizes it. {@code KeyCalls} finds
- *     its partition, and {@code PartitionQueues} sends the connection's commands for that partition as one
- *     {@code RedisBatch}.
- * <li>{@code core.worker}: {@code RedisBatchMerger} combines the requests of different connections for one partition. The
- *     {@code Gateway} gives a writing request one of its {@code RetrySessions}, and retries it until it has an outcome.
+ *     its partition, and {@code PartitionQueues} keeps the connection's commands for that partition in order.
+ *     {@code RedisBatchMerger} builds one {@code RedisBatch} from those of all connections.
+ * <li>{@code core.worker}: the {@code Gateway} gives a writing request one of its {@code RetrySessions}, and retries it until it has an outcome.
  * <li>{@code core.replica.lead}: {@code RedisEvaluator} passes each command, transaction or script to the {@code Interpreter}. It
  *     reads through a {@code RequestView}, and {@code RedisBatchLog} appends its changes, together with its reply for retries.
  * </ol>

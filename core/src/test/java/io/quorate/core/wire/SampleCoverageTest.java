@@ -25,6 +25,7 @@ import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.Message;
 import io.quorate.core.message.Replication;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.transaction.TransactionRecord;
@@ -66,6 +67,7 @@ class SampleCoverageTest {
                 ScanOutcome.class,
                 WatchOutcome.class,
                 KeyChange.class,
+                AtomicCommand.class,
                 RedisOutcome.class,
                 FeedRequest.class,
                 FeedOutcome.class,

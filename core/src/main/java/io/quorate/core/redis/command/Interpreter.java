@@ -17,7 +17,6 @@ import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.SpaceUse;
-import io.quorate.core.redis.UsedKey;
 import io.quorate.core.redis.delivery.DeliveryCommands;
 import io.quorate.core.redis.transfer.TransferCommands;
 import java.util.ArrayList;
@@ -134,8 +133,8 @@ public final class Interpreter {
 
     /** Whether all keys that the atomic command has used are in its scope. */
     public boolean hasStayedInPartition() {
-        for (UsedKey used : keyspace.usedKeys()) {
-            if (!scope.isInPartition().test(used.storedKey())) {
+        for (int index = 0; index < keyspace.usedKeys().size(); index++) {
+            if (!scope.isInPartition().test(keyspace.usedKeys().get(index).storedKey())) {
                 return false;
             }
             if (database > 0) {

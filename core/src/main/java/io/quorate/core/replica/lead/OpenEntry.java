@@ -244,6 +244,12 @@ final class OpenEntry {
         return evaluation;
     }
 
+    /** Returns {@link #logTimeMillis} as a wall-clock time. */
+    long wallMillis() {
+        long logTime = logTimeMillis();
+        return offset.toWallTime(logTime);
+    }
+
     /** The clock offset at the last {@link #logTimeMillis}. */
     ClockOffset offset() {
         return offset;

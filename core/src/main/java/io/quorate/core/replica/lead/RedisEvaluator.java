@@ -265,7 +265,7 @@ final class RedisEvaluator {
     }
 
     private Keyspace.Context contextOf(RedisBatch request, KeyspaceEvents events) {
-        long nowMillis = openEntry.evaluation().wallMillis();
+        long nowMillis = openEntry.wallMillis();
         Keyspace.Context last = context.keyspace.context();
         boolean isSame = last.nowMillis() == nowMillis
                 && last.database() == request.database()

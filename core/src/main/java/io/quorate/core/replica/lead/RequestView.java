@@ -175,11 +175,10 @@ final class RequestView implements PartitionView {
         if (remote.has(key)) {
             return remote.unexpired(key).map(remote.evaluation(key, openEntry.evaluation())::toWallTime);
         }
-        Optional<Record> found = read(Space.KEYS, key);
-        if (found.isEmpty() || hasExpired(found.get().expiresMillis())) {
-            return Optional.empty();
-        }
-        return openEntry.offset().isNone() ? found : found.map(openEntry.offset()::toWallTime);
+        Record found = find(Space.KEYS, key);
+        return found == null || hasExpired(found.expiresMillis())
+                ? Optional.empty()
+                : Optional.of(openEntry.offset().toWallTime(found));
     }
 
     /** Whether a client key has expired, but is not removed yet. */
@@ -214,16 +213,20 @@ final class RequestView implements PartitionView {
 
     /** Returns a record as stored, expired or not. */
     Optional<Record> read(Space space, Bytes key) {
+        return Optional.ofNullable(find(space, key));
+    }
+
+    private @Nullable Record find(Space space, Bytes key) {
         if (space == Space.KEYS && (remote.has(key) || isUnknown(key))) {
-            return remote.has(key) ? remote.stored(key) : Optional.empty();
+            return remote.has(key) ? remote.stored(key).orElse(null) : null;
         }
         if (requiredIndex != openEntry.lastAssignedIndex() && openEntry.isUncommitted(space, key)) {
             requiredIndex = openEntry.lastAssignedIndex();
         }
         return switch (openEntry.lookup(space, key)) {
-            case Lookup.Found(Record record) -> Optional.of(needed(space, key, record));
-            case Lookup.Absent _ -> Optional.empty();
-            case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key));
+            case Lookup.Found(Record record) -> needed(space, key, record);
+            case Lookup.Absent _ -> null;
+            case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key)).orElse(null);
         };
     }
 

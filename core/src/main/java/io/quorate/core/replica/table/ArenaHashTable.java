@@ -190,7 +190,12 @@ final class ArenaHashTable {
                 chunkOf(one), from, from + keyBytes(one), chunkOf(other), otherFrom, otherFrom + keyBytes(other));
     }
 
-    private int keyBytes(long word) {
+    Bytes keyAndState(long handle) {
+        int stateBytes = (int) INT.get(chunkOf(handle), position(handle) + LENGTH_OFFSET);
+        return Bytes.wrap(chunkOf(handle), position(handle) + HEADER_BYTES, keyBytes(handle) + stateBytes);
+    }
+
+    int keyBytes(long word) {
         return (int) INT.get(chunkOf(word), position(word));
     }
 
@@ -224,7 +229,7 @@ final class ArenaHashTable {
         return ((int) word - 1) & (MAX_CHUNK_BYTES - 1);
     }
 
-    Bytes state(long handle) {
+    private Bytes state(long handle) {
         byte[] chunk = chunkOf(handle);
         int position = position(handle);
         int begin = position + HEADER_BYTES + (int) INT.get(chunk, position);

@@ -86,11 +86,11 @@ final class MemTable {
     }
 
     StoredChange change(Space space, long handle) {
-        Bytes key = of(space).key(handle);
-        Bytes state = of(space).state(handle);
-        return state.length() == 1
-                ? new StoredChange(space, key, Optional.of(Objects.requireNonNull(large.get(key))))
-                : new StoredChange(space, key, state);
+        StoredChange change =
+                new StoredChange(space, of(space).keyAndState(handle), of(space).keyBytes(handle));
+        return change.bytes().length() - change.keyLength() == LARGE_RECORD.length()
+                ? new StoredChange(space, change.key(), Optional.of(Objects.requireNonNull(large.get(change.key()))))
+                : change;
     }
 
     /** The table must not be used afterwards. */

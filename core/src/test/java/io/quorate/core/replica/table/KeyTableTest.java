@@ -65,7 +65,8 @@ final class KeyTableTest {
         apply(shared, put("b", large), put("c", large), put("d", "small"));
         apply(put("b", "small"), delete("c"), put("d", large + "d"));
 
-        assertThat(((Lookup.Found) lookup("a")).record()).isSameAs(shared.record());
+        assertThat(((Lookup.Found) lookup("a")).record().value().bytes())
+                .isSameAs(shared.record().value().bytes());
         assertThat(lookup("b")).isEqualTo(found("small"));
         assertThat(lookup("c")).isEqualTo(ABSENT);
         assertThat(table.unflushedBytes()).isGreaterThan(2L * large.length());
@@ -106,6 +107,7 @@ final class KeyTableTest {
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(ABSENT);
         assertThat(table.lookup(Space.SYSTEM, key("a"))).isEqualTo(UNKNOWN);
+        table.evictFlushed();
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
     }
@@ -127,6 +129,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(found("1"));
         table.flushed(frozen);
         assertThat(table.evictOldest()).isPositive();
+        assertThat(table.evictOldest()).as("the read cache").isPositive();
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
         assertThat(table.bytes()).isZero();
     }

@@ -92,7 +92,7 @@ class TableMemoryTest {
                     0,
                     List.of(new Change.Put(key(1), Record.of(Value.json("v"), new Revision(1, 1), 0, Record.NEVER)))));
             FrozenTable frozen = table.freeze();
-            Bytes view = frozen.sorted().getFirst().encoded();
+            Bytes view = frozen.sorted().getFirst().bytes();
             Bytes copy = view.slice(0, view.length());
             leader.range(Bytes.EMPTY, Bytes.EMPTY, 1);
             table.flushed(frozen);

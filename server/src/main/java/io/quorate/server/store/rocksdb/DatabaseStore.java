@@ -106,7 +106,7 @@ final class DatabaseStore implements KeyValueStore {
                 for (StoredChange change : changes) {
                     if (change.dropsCollection()) {
                         dropped = drop(batch, next, change.key(), dropped);
-                    } else if (change.encoded().isEmpty()) {
+                    } else if (change.isDeletion()) {
                         batch.deleteRecord(
                                 meta.partition(), next.keyGeneration(), new SpaceKey(change.space(), change.key()));
                     } else {

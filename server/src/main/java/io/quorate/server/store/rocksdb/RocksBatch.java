@@ -1,6 +1,5 @@
 package io.quorate.server.store.rocksdb;
 
-import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
@@ -20,12 +19,13 @@ import org.rocksdb.WriteBatch;
 final class RocksBatch implements AutoCloseable {
     private static final int MAX_STAGED_BYTES = 128 << 10;
 
-    /** RocksDB reads a part of a buffer only if it is direct. */
+    /** Two views of one direct buffer, because RocksDB takes only whole arrays. */
     private record Staging(ByteBuffer key, ByteBuffer value) {}
 
-    private static final ThreadLocal<Staging> STAGING = ThreadLocal.withInitial(() -> new Staging(
-            ByteBuffer.allocateDirect(DataKeys.PREFIX_BYTES + Limits.MAX_KEY_BYTES),
-            ByteBuffer.allocateDirect(MAX_STAGED_BYTES)));
+    private static final ThreadLocal<Staging> STAGING = ThreadLocal.withInitial(() -> {
+        ByteBuffer buffer = ByteBuffer.allocateDirect(DataKeys.PREFIX_BYTES + MAX_STAGED_BYTES);
+        return new Staging(buffer, buffer.duplicate());
+    });
 
     private final RocksDatabase database;
     private final WriteBatch content;
@@ -38,33 +38,35 @@ final class RocksBatch implements AutoCloseable {
 
     void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {
         writer.clear();
+        writer.raw(at.key());
         RecordCodecV1.write(writer, record);
-        putRecord(partition, keyGeneration, new StoredChange(at.space(), at.key(), writer.view()));
+        putRecord(
+                partition,
+                keyGeneration,
+                new StoredChange(at.space(), writer.view(), at.key().length()));
     }
 
     /** Puts a record, and its expiry index entry if it has a TTL; returns its expiry time. */
     long putRecord(int partition, int keyGeneration, StoredChange change) {
         RocksFamily family = RocksFamily.of(change.space());
         int generation = DataKeys.generation(change.space(), keyGeneration);
-        if (change.encoded().length() > MAX_STAGED_BYTES) {
+        if (change.bytes().length() > MAX_STAGED_BYTES) {
             put(
                     family,
                     DataKeys.of(partition, generation, change.key()),
-                    change.encoded().toArray());
+                    change.encodedRecord().toArray());
         } else {
             Staging staging = STAGING.get();
-            DataKeys.put(staging.key().clear(), partition, generation, change.key());
-            change.encoded().putTo(staging.value().clear());
+            DataKeys.put(staging.key().clear(), partition, generation, change.bytes());
+            int keyEnd = DataKeys.PREFIX_BYTES + change.keyLength();
+            staging.value().limit(staging.key().position()).position(keyEnd);
             try {
-                content.put(
-                        database.handle(family),
-                        staging.key().flip(),
-                        staging.value().flip());
+                content.put(database.handle(family), staging.key().position(0).limit(keyEnd), staging.value());
             } catch (RocksDBException e) {
                 throw database.failed("building a batch", e);
             }
         }
-        long expiresMillis = change.expiresMillis();
+        long expiresMillis = RecordCodecV1.expiresMillis(change.encodedRecord());
         if (expiresMillis != Record.NEVER) {
             Due due = new Due(change.space(), change.key(), expiresMillis);
             put(RocksFamily.EXPIRY, ExpiryKeys.of(partition, keyGeneration, due), new byte[0]);
