@@ -140,7 +140,7 @@ public final class EntryCodecV1 {
         return writer.view();
     }
 
-    /** Validates an entry. Its encoding, and the keys and values that it sets, are views of the input. */
+    /** Validates an entry. Its encoding, and the values that it sets, are views of the input. */
     public static Entry read(ByteReader reader) {
         int start = reader.position();
         Entry entry = readFields(reader, true);
@@ -288,7 +288,7 @@ public final class EntryCodecV1 {
     private static Change readChange(ByteReader reader, int kind, Revision revision, long logTimeMillis) {
         return switch (kind) {
             case PUT ->
-                new Change.Put(KeyCodecV1.view(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, true));
+                new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, true));
             case PUT_PREPARED -> {
                 Revision intent = OutcomeCodecV1.readRevision(reader);
                 if (intent.index() >= revision.index()) {
@@ -299,7 +299,7 @@ public final class EntryCodecV1 {
             case DELETE -> new Change.Delete(KeyCodecV1.read(reader));
             case PUT_PAGE ->
                 new Change.PutPage(
-                        KeyCodecV1.view(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, true));
+                        KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis, true));
             case DELETE_PAGE -> new Change.DeletePage(KeyCodecV1.read(reader));
             case EXPIRE -> new Change.Expire(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader));
             case RECORD_OUTCOME ->

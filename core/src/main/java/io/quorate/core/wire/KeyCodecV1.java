@@ -18,14 +18,7 @@ final class KeyCodecV1 {
     }
 
     static Bytes read(ByteReader reader) {
-        return checked(reader, reader.bytes(Limits.MAX_KEY_BYTES));
-    }
-
-    static Bytes view(ByteReader reader) {
-        return checked(reader, reader.view(Limits.MAX_KEY_BYTES));
-    }
-
-    private static Bytes checked(ByteReader reader, Bytes key) {
+        Bytes key = reader.bytes(Limits.MAX_KEY_BYTES);
         if (key.isEmpty()) {
             throw reader.malformed("empty key");
         }

@@ -30,7 +30,7 @@ public final class RecordCodecV1 {
 
         ByteWriter writer = new ByteWriter(FIXED_BYTES + record.value().bytes().length(), WireLimits.MAX_ENCODED_BYTES);
         write(writer, record);
-        return writer.view();
+        return writer.view().compact();
     }
 
     /** Reads only the expiry time of an encoded record. */

@@ -1,4 +1,4 @@
-/** A replica's memtables. {@code KeyTable} applies entries, looks up keys, and freezes tables for flushing. */
+/** A replica's memtables. {@code KeyTable} applies entries, looks up keys, and freezes tables for flushing. {@code TableMemory} is what the tables of a worker share. */
 @NullMarked
 package io.quorate.core.replica.table;
 

@@ -301,8 +301,13 @@ public final class PartitionQueues {
 
         @Override
         protected void send(List<AtomicCommand> batch) {
-            cluster.runOnce(
-                    first().mode.caller(), request(first(), writes, batch, scripts, after), timeoutMillis, this);
+            try {
+                cluster.runOnce(
+                        first().mode.caller(), request(first(), writes, batch, scripts, after), timeoutMillis, this);
+            } catch (RuntimeException failure) {
+                cluster.fail(failure);
+                accept(new RedisOutcome.Unknown());
+            }
         }
 
         @Override
