@@ -56,7 +56,7 @@ class ManualMetricsTest {
                             0,
                             ControllerService.Maintenance.NONE,
                             BackupService.Status.NONE));
-            WorkerMeters.bind(telemetry.registry(), () -> WorkerStats.NONE);
+            WorkerMeters.bind(telemetry, () -> WorkerStats.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);
             telemetry.recordRequest("/kv", "GET", 200, 1);

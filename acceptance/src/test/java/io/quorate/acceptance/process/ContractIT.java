@@ -158,7 +158,8 @@ class ContractIT {
                     0,
                     false,
                     0,
-                    Watermark.NONE);
+                    Watermark.NONE,
+                    1);
             String body = new String(HeartbeatJson.write(heartbeat).toArray(), StandardCharsets.UTF_8);
             return client.sendJson("c1", "POST", "/heartbeat", body).status() == 200;
         });

@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.Release;
 import io.quorate.server.wiring.StartupException;
@@ -28,17 +29,24 @@ public final class EmbeddedWorker implements Node {
     private final WorkerOptions options;
     private final NodeListener listener;
     private final DiskFullRestart restart;
-    private final Telemetry telemetry = new Telemetry(Release.SOFTWARE);
+    private final Telemetry telemetry;
     private volatile @Nullable WorkerNode node;
 
     public EmbeddedWorker(Vertx vertx, WorkerOptions options, NodeListener listener) {
+        this(vertx, options, new Telemetry(Release.SOFTWARE), listener);
+    }
+
+    EmbeddedWorker(Vertx vertx, WorkerOptions options, Telemetry telemetry, NodeListener listener) {
+        this.telemetry = telemetry;
         this.vertx = vertx;
         this.options = options;
         this.listener = listener;
         this.restart = DiskFullRestart.on(options.dataDir());
-        WorkerMeters.bind(telemetry.registry(), this::stats);
-        options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
-        telemetry.open(this::isOpen);
+        WorkerMeters.bind(telemetry, this::stats);
+        if (Loops.number(options.id().orElse("")) == 1) {
+            options.tls().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
+            telemetry.open(this::isOpen);
+        }
     }
 
     private boolean isOpen() {

@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.ControllerGroup;
@@ -7,25 +8,39 @@ import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
+import io.quorate.server.peer.HostPort;
 import io.quorate.server.text.Urls;
 import io.quorate.server.tls.InvalidCertificateException;
 import io.quorate.server.tls.NodeTls;
+import io.quorate.server.wiring.DataDirectory;
+import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.controller.ControllerOptions;
 import io.quorate.server.wiring.worker.StorageKind;
+import io.quorate.server.wiring.worker.WorkerDisk;
 import io.quorate.server.wiring.worker.WorkerOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Computes the options that depend on several settings or on the environment, such as ports, addresses and paths. */
 public final class NodeOptions {
     /** The value of REDIS_PORT that disables the Redis protocol. */
     public static final String NO_REDIS = "off";
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeOptions.class);
+
+    /** One core is for the event loop, and one for the threads of its log and store. */
+    private static final int CORES_PER_LOOP = 2;
 
     private static final int CONTROLLER_PORT = 8_000;
     private static final int WORKER_PORT = 8_001;
@@ -58,26 +73,95 @@ public final class NodeOptions {
 
     /** Returns the options of a worker that shares the process's memory with other workers. */
     public WorkerOptions worker(int workersInProcess) throws InvalidSettingsException {
+        return loop(
+                settings.given(Setting.ID),
+                1,
+                new WorkerOptions.Shared(workerDir(), 1),
+                MemoryBudget.inThisProcess(workersInProcess, settings));
+    }
+
+    /**
+     * Returns the options of each loop of a worker that has the process to itself. There are more than LOOPS if further
+     * ones still store replicas.
+     */
+    public List<WorkerOptions> loops() throws InvalidSettingsException, StartupException {
+        int wanted = settings.lowerCase(Setting.LOOPS).equals("auto")
+                ? Math.clamp(Runtime.getRuntime().availableProcessors() / CORES_PER_LOOP, 1, Loops.MAX)
+                : settings.number(Setting.LOOPS);
+        if (wanted == 1 && !Files.exists(DataDirectory.internal(workerDir(), DataDirectory.LOOPS))) {
+            return List.of(worker());
+        }
+        Optional<String> id = Optional.of(
+                settings.isGiven(Setting.ID) ? settings.text(Setting.ID) : WorkerDisk.storedOrNewId(workerDir()));
+        int count = Loops.MAX;
+        while (count > wanted && !holdsReplicas(id, count)) {
+            count--;
+        }
+        if (count > wanted) {
+            LOG.warn(
+                    "LOOPS is {}, but {} loops will run, because further ones still store replicas. To remove them, run 'quorate drain {}' and restart the worker.",
+                    wanted,
+                    count,
+                    IntStream.rangeClosed(wanted + 1, count)
+                            .mapToObj(number -> Loops.id(id.get(), number))
+                            .collect(Collectors.joining(" ")));
+        }
+        var process = new WorkerOptions.Shared(workerDir(), count);
+        List<WorkerOptions> loops = new ArrayList<>();
+        for (int number = 1; number <= count; number++) {
+            loops.add(loop(id, number, process, MemoryBudget.ofLoop(count, settings)));
+        }
+        return loops;
+    }
+
+    private boolean holdsReplicas(Optional<String> id, int number) throws InvalidSettingsException, StartupException {
+        return Files.exists(DataDirectory.ofLoop(workerDir(), number))
+                && WorkerDisk.holdsReplicas(loop(
+                        id, number, new WorkerOptions.Shared(workerDir(), number), MemoryBudget.ofLoop(1, settings)));
+    }
+
+    private Path workerDir() {
+        return dataDir("worker-" + port(WORKER_PORT));
+    }
+
+    private static int portOfLoop(int first, int number) throws InvalidSettingsException {
+        int port = first + number - 1;
+        if (port > MAX_PORT) {
+            throw new InvalidSettingsException("The peer port of loop " + number + " would be " + port
+                    + ", but the highest port is " + MAX_PORT + ". Choose a lower first port.");
+        }
+        return port;
+    }
+
+    private WorkerOptions loop(Optional<String> id, int number, WorkerOptions.Shared process, MemoryBudget memory)
+            throws InvalidSettingsException {
         int port = port(WORKER_PORT);
+        Optional<String> peer = advertisedPeer(peerPort(port));
+        Optional<HostPort> first = peer.flatMap(HostPort::parse);
+        if (number > 1 && first.isPresent()) {
+            peer = Optional.of(
+                    new HostPort(first.get().host(), portOfLoop(first.get().port(), number)).toString());
+        }
         return new WorkerOptions(
                 settings,
-                settings.given(Setting.ID),
-                dataDir("worker-" + port),
+                id.map(own -> Loops.id(own, number)),
+                DataDirectory.ofLoop(process.dataDir(), number),
                 settings.list(Setting.CONTROLLER_ADDRESSES).stream()
                         .map(NodeOptions::withoutSlash)
                         .toList(),
                 settings.text(Setting.HOST),
                 port,
-                peerPort(port),
+                portOfLoop(peerPort(port), number),
                 redisPort(settings.given(Setting.REDIS_PORT), port),
                 advertisedHttp(),
-                advertisedPeer(peerPort(port)),
+                peer,
                 StorageKind.valueOf(settings.lowerCase(Setting.STORAGE).toUpperCase(Locale.ROOT)),
-                MemoryBudget.inThisProcess(workersInProcess, settings),
+                memory,
                 allowedHosts(),
                 encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
                 audit(),
-                backupSecrets());
+                backupSecrets(),
+                process);
     }
 
     public ControllerOptions controller() throws InvalidSettingsException {

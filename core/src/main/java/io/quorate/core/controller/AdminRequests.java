@@ -48,8 +48,8 @@ final class AdminRequests {
         switch (request) {
             case AdminRequest.Configure(SettingChange change) -> settings.add(id, change, effects);
             case AdminRequest.Drain(List<String> workers, boolean leave) ->
-                drains.add(id, new WorkersDrained(workers, leave), effects);
-            case AdminRequest.Forget(List<String> workers) -> upgrades.forget(id, workers, effects);
+                drains.add(id, new WorkersDrained(state.loopsOf(workers), leave), effects);
+            case AdminRequest.Forget(List<String> workers) -> upgrades.forget(id, state.loopsOf(workers), effects);
             case AdminRequest.Salvage(List<String> gone) -> salvage.confirm(id, gone, now, effects);
             case AdminRequest.SetAccess(AccessRules rules) ->
                 enqueue(id, new AccessChanged(rules), problem(rules), () -> rules.equals(state.access()), effects);

@@ -61,7 +61,7 @@ final class ChangePlanner {
     private Optional<String> applyChange() {
         return switch (change) {
             case Change.Drain(List<String> ids) -> {
-                WorkersDrained drained = new WorkersDrained(ids, true);
+                WorkersDrained drained = new WorkersDrained(hypothetical.loopsOf(ids), true);
                 yield drains.problem(drained).or(() -> apply(drained));
             }
             case Change.Configure(SettingChange settings) -> {

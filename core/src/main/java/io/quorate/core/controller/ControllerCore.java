@@ -310,7 +310,8 @@ public final class ControllerCore {
     }
 
     public Maintenance maintenance() {
-        List<String> draining = state.drained().stream().filter(state::needs).toList();
+        List<String> draining =
+                state.drained().stream().filter(state::needsAnyLoop).toList();
         return new Maintenance(
                 draining,
                 state.drained().stream().filter(id -> !draining.contains(id)).toList(),

@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.controller.ControllerEffect.Log;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.liveness.WorkerTracker;
@@ -47,10 +48,17 @@ final class Drains {
         if (unknown.isPresent()) {
             return unknown.map(id -> "Worker " + id + " is not registered.");
         }
-        long remaining = state.workers().keySet().stream()
+        List<String> staying = state.workers().keySet().stream()
                 .filter(id -> !drain.workers().contains(id) && !state.drained().contains(id))
-                .count();
+                .toList();
+        int remaining = Loops.countProcesses(staying.stream());
         int replicas = state.settings().orElseThrow().replicas();
+        if (drain.draining()
+                && remaining == replicas
+                && drain.workers().stream().anyMatch(id -> staying.contains(Loops.process(id)) && state.needs(id))) {
+            return Optional.of("The replicas of a loop can move only to another worker, and all " + remaining
+                    + " workers have every partition. Add a worker first.");
+        }
         return drain.draining() && remaining < replicas
                 ? Optional.of(
                         "Only " + remaining + " workers would remain for " + replicas + " replicas. Add workers first.")
@@ -63,11 +71,27 @@ final class Drains {
     void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         keepRemovedWorkersDrained(batch, effects);
         request.propose(batch);
+        drainNewLoops(batch);
         List<String> stopped = state.drained().stream()
-                .filter(id -> workers.is(id, Drains::hasStopped) && !state.needs(id))
+                .filter(id -> workers.is(id, Drains::hasStopped) && !state.needsAnyLoop(id))
                 .toList();
         if (!stopped.isEmpty()) {
             batch.add(new WorkersForgotten(stopped));
+        }
+    }
+
+    /** A loop that joins a drained process must not receive replicas. A pending request may be cancelling that drain. */
+    private void drainNewLoops(MetadataBatch batch) {
+        if (!state.drained().isEmpty() && request.record().isEmpty()) {
+            List<String> loops = state.drained().stream()
+                    .filter(id -> Loops.number(id) == 1)
+                    .flatMap(id -> workers.siblings(id).stream())
+                    .filter(id ->
+                            state.worker(id).isPresent() && !state.drained().contains(id))
+                    .toList();
+            if (!loops.isEmpty()) {
+                batch.add(new WorkersDrained(loops, true));
+            }
         }
     }
 

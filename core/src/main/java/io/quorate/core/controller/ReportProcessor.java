@@ -79,6 +79,10 @@ final class ReportProcessor {
             if (!tracker.fullReport) {
                 tracker.fullReport = true;
                 partitions.markWorkerDirty(tracker.id);
+                if (tracker.loops > 1) {
+                    // The other loops of the process could receive no replica until now.
+                    partitions.markPendingRepairsDirty();
+                }
             }
         }
     }

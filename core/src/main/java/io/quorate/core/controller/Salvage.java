@@ -180,7 +180,7 @@ final class Salvage {
         if (restarted(affected).size() == affected.size()) {
             return Optional.empty();
         }
-        int left = workers.healthyWorkers().size();
+        int left = workers.healthyProcesses();
         String lower = left == 0 || left >= writeQuorum()
                 ? ""
                 : ", or lower the quorum with 'quorate config set write-quorum " + left + "'";

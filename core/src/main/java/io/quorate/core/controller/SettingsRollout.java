@@ -78,8 +78,7 @@ final class SettingsRollout {
         if (!behind.stream().allMatch(workers::canElect)) {
             return "lost workers to return, or for " + SALVAGE;
         }
-        int missing = state.settings().orElseThrow().replicas()
-                - workers.healthyWorkers().size();
+        int missing = state.settings().orElseThrow().replicas() - workers.healthyProcesses();
         return missing > 0
                 ? missing + (missing == 1 ? " more worker" : " more workers")
                 : behind.stream()

@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
@@ -149,8 +150,14 @@ final class SurvivingReplicas {
      */
     Optional<PartitionState> salvagedState(long termJump, int writeQuorum, Replacement replacement) {
         List<Member> survivors = survivors();
-        List<Member> members = new ArrayList<>(survivors.subList(0, Math.min(survivors.size(), Limits.MAX_REPLICAS)));
-        replacement.fill(members, partition, new MetadataBatch());
+        List<Member> members = new ArrayList<>();
+        for (Member survivor : survivors) {
+            if (members.size() < Limits.MAX_REPLICAS
+                    && members.stream().noneMatch(member -> Loops.shareProcess(member.worker(), survivor.worker()))) {
+                members.add(survivor);
+            }
+        }
+        replacement.fill(members, partition, new MetadataBatch(), _ -> true);
         if (members.size() < writeQuorum) {
             return Optional.empty();
         }

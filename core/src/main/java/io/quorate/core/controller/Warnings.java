@@ -24,7 +24,7 @@ final class Warnings {
                     + String.join(" ", awaited) + "\"");
         }
         state.drained().stream()
-                .filter(id -> active.workers().is(id, WorkerTracker::down) && !state.needs(id))
+                .filter(id -> active.workers().is(id, WorkerTracker::down) && !state.needsAnyLoop(id))
                 .forEach(id -> lines.add(
                         id + " is drained and unreachable: once it has stopped permanently, run \"quorate forget " + id
                                 + "\""));

@@ -1,5 +1,6 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.WorkerTracker;
@@ -8,6 +9,7 @@ import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.ControllerService.WorkerView.Status;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,6 +38,8 @@ final class WorkerViews {
             }
         }
         return state.workers().values().stream()
+                .sorted(Comparator.comparing((RegisteredWorker worker) -> Loops.process(worker.id()))
+                        .thenComparingInt(worker -> Loops.number(worker.id())))
                 .map(worker -> view(worker, leads, holds, now))
                 .toList();
     }

@@ -28,6 +28,7 @@ import java.util.UUID;
  * @param stopped the disk's last incarnation that shut down gracefully, and so cannot still be running; 0 if none
  * @param diskLow whether the disk is nearly full, so that the worker rejects writes that add data
  * @param accessVersion the version of the worker's access rules
+ * @param loops the number of loops of the worker's process; its disk has no replicas of any further loop
  */
 public record Heartbeat(
         String worker,
@@ -50,7 +51,8 @@ public record Heartbeat(
         long stopped,
         boolean diskLow,
         long accessVersion,
-        Watermark watermark) {
+        Watermark watermark,
+        int loops) {
     public Heartbeat {
         reports = List.copyOf(reports);
         unreachable = List.copyOf(unreachable);

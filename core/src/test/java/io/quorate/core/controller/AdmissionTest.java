@@ -48,7 +48,8 @@ class AdmissionTest {
                 stopped,
                 false,
                 0,
-                Watermark.NONE);
+                Watermark.NONE,
+                1);
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =
                 new StaleDisks(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);

@@ -56,6 +56,7 @@ final class FakeWorker {
     Optional<UUID> cluster = Optional.empty();
     Optional<Integer> writeQuorum = Optional.empty();
     String zone = "";
+    int loops = 1;
     Software software = new Software("test", FeatureLevel.CURRENT);
     boolean running;
 
@@ -139,7 +140,8 @@ final class FakeWorker {
                 0,
                 diskLow,
                 access.version(),
-                watermark);
+                watermark,
+                loops);
     }
 
     private List<PartitionReport> reports(TestCluster stage) {

@@ -49,6 +49,17 @@ public record MemoryBudget(long tableBytes, long workBytes, long storeBytes, lon
         return settings.isGiven(Setting.MEMORY) ? own : own.sharedBy(workers, settings.bytes(Setting.MEMORY));
     }
 
+    /** Returns the budget of each loop of a worker that has the process to itself. They divide an explicit MEMORY. */
+    public static MemoryBudget ofLoop(int loops, Settings settings) throws InvalidSettingsException {
+        return settings.isGiven(Setting.MEMORY)
+                ? of(
+                        Runtime.getRuntime().maxMemory(),
+                        machineBytes(),
+                        loops,
+                        Math.max(MIN_WORKER_BYTES, settings.bytes(Setting.MEMORY) / loops))
+                : inThisProcess(loops, settings);
+    }
+
     /** Limits the caches to a part of those that a worker would have in a process of its own. */
     MemoryBudget sharedBy(int workers, long defaultBytes) {
         int parts = Math.min(workers, MAX_SHARING_WORKERS);

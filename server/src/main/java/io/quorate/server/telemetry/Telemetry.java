@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -29,10 +30,11 @@ public final class Telemetry implements AutoCloseable {
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry;
+    private final Tags tags;
     private final ConcurrentHashMap<Request, Timer> requests = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Command, Timer> commands = new ConcurrentHashMap<>();
-    private final AtomicBoolean scraped = new AtomicBoolean();
+    private final AtomicBoolean scraped;
 
     /** The labels of a request timer. Their cardinality is bounded, because they never contain a key. */
     private record Request(String route, String method, int status) {}
@@ -42,10 +44,27 @@ public final class Telemetry implements AutoCloseable {
 
     /** @param software exported as {@code quorate_build_info} */
     public Telemetry(Software software) {
+        this(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), Tags.empty(), new AtomicBoolean());
         Gauge.builder("quorate.build.info", () -> 1)
                 .description("Always 1; the labels give the version and feature level.")
                 .tags("version", software.version(), "level", Integer.toString(software.level()))
                 .register(registry);
+    }
+
+    private Telemetry(PrometheusMeterRegistry registry, Tags tags, AtomicBoolean scraped) {
+        this.registry = registry;
+        this.tags = tags;
+        this.scraped = scraped;
+    }
+
+    /** Returns a view of the same registry that adds the label {@code loop}. */
+    public Telemetry ofLoop(int number) {
+        return new Telemetry(registry, Tags.of("loop", Integer.toString(number)), scraped);
+    }
+
+    /** The labels that this view adds. */
+    public Tags tags() {
+        return tags;
     }
 
     /** Registers {@code quorate_tls_certificate_end_time_seconds} for the certificate presented to clients. */
@@ -73,6 +92,7 @@ public final class Telemetry implements AutoCloseable {
     private Timer timer(Request request) {
         return Timer.builder("quorate.http.requests")
                 .description("HTTP request latency, from the arrival of the headers to the response.")
+                .tags(tags)
                 .tag("route", request.route())
                 .tag("method", request.method())
                 .tag("status", Integer.toString(request.status()))
@@ -88,6 +108,7 @@ public final class Telemetry implements AutoCloseable {
     private Timer timer(Command command) {
         return Timer.builder("quorate.redis.commands")
                 .description("Redis command latency, from arrival to reply.")
+                .tags(tags)
                 .tags("family", command.family(), "outcome", command.outcome())
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);

@@ -20,6 +20,9 @@ public final class DataDirectory implements AutoCloseable {
     /** A controller's metadata log. */
     public static final String METADATA = "metadata";
 
+    /** Contains the data directories of a worker's further loops, by number. Each is quarantined separately. */
+    public static final String LOOPS = "loops";
+
     private final Path root;
     private final LockFile lockFile;
 
@@ -57,7 +60,16 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Resolves a name under {@code .quorate}. */
     public Path internal(String name) {
+        return internal(root, name);
+    }
+
+    public static Path internal(Path root, String name) {
         return root.resolve(".quorate").resolve(name);
+    }
+
+    /** Returns the data directory of a worker's loop. The first loop has the worker's own. */
+    public static Path ofLoop(Path root, int number) {
+        return number == 1 ? root : internal(root, LOOPS).resolve(Integer.toString(number));
     }
 
     @Override

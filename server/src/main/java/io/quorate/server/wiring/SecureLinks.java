@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Software;
 import io.quorate.server.http.exchange.Certificates;
 import io.quorate.server.http.exchange.ProblemException;
@@ -150,7 +151,7 @@ public final class SecureLinks implements Certificates {
     public boolean mayReport(ChannelPipeline pipeline, String worker) {
         return Subject.at(pipeline)
                 .filter(subject -> subject.kind() == Kind.WORKER)
-                .map(subject -> subject.name().equals(worker))
+                .map(subject -> subject.name().equals(Loops.process(worker)))
                 .orElse(!isRequired());
     }
 
@@ -163,7 +164,7 @@ public final class SecureLinks implements Certificates {
         @Override
         public Future<NetSocket> dial(
                 String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt) {
-            TlsConnector connector = tls.connector(new Subject(Kind.WORKER, peerId)::equals);
+            TlsConnector connector = tls.connector(new Subject(Kind.WORKER, Loops.process(peerId))::equals);
             return connector.open(address.toString(), attempt).compose(this::admitted);
         }
 
@@ -192,7 +193,9 @@ public final class SecureLinks implements Certificates {
                         ? Optional.of("TLS is required; start the connecting node with TLS_DIR")
                         : Optional.empty();
             }
-            Subject self = new Subject(claimed.role() == PeerRole.WORKER ? Kind.WORKER : Kind.CONTROLLER, claimed.id());
+            Subject self = claimed.role() == PeerRole.WORKER
+                    ? new Subject(Kind.WORKER, Loops.process(claimed.id()))
+                    : new Subject(Kind.CONTROLLER, claimed.id());
             Optional<Subject> presented = Subject.at(pipeline);
             return presented.equals(Optional.of(self))
                     ? Optional.empty()

@@ -89,7 +89,8 @@ final class ClusterSamples {
                 0,
                 false,
                 0,
-                new Watermark(2, 700));
+                new Watermark(2, 700),
+                1);
     }
 
     static WorkerView worker(String id, String http, WorkerView.Status status) {

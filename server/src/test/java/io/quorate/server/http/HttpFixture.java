@@ -5,6 +5,7 @@ import io.quorate.server.http.controller.ControllerHttp;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.RequestMeter;
 import io.quorate.server.http.outgoing.Dialer;
+import io.quorate.server.http.worker.LoopServers;
 import io.quorate.server.http.worker.WorkerHttp;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -69,7 +70,8 @@ final class HttpFixture implements AutoCloseable {
                 meter,
                 cursor -> cursor == 7
                         ? java.util.Optional.of(io.quorate.api.Bytes.utf8("0000key"))
-                        : java.util.Optional.empty());
+                        : java.util.Optional.empty(),
+                new LoopServers(1));
         workers.add(http);
         int port = await(http.start());
         workerLoops.put(port, context);

@@ -10,6 +10,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.worker.LoopServers;
 import io.quorate.server.http.worker.WorkerHttp;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -247,7 +248,8 @@ class WireTest {
                 fixture.memory(1 << 20),
                 () -> "",
                 (_, _, _, _) -> {},
-                _ -> java.util.Optional.empty());
+                _ -> java.util.Optional.empty(),
+                new LoopServers(1));
         int port = HttpFixture.await(http.start());
         try (RawConnection connection = new RawConnection(port)) {
             connection.send(head("PUT", "/kv/k") + "Content-Length: 1\r\n\r\nx");

@@ -82,7 +82,8 @@ class CompactHeartbeatsTest {
                 0,
                 false,
                 0,
-                watermark);
+                watermark,
+                1);
     }
 
     /** Completes an HTTP heartbeat and delivers the controller's acknowledgement on the peer link. */

@@ -149,7 +149,8 @@ final class SimulatedHeartbeats {
                 0,
                 worker.diskIsFull(),
                 0,
-                worker.watermark(core));
+                worker.watermark(core),
+                1);
     }
 
     private void onResponse(long epoch, long number, HeartbeatResponse response) {

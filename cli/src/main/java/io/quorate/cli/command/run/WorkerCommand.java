@@ -1,16 +1,17 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.command.Output;
-import io.quorate.cli.node.EmbeddedWorker;
 import io.quorate.cli.node.EventLoops;
 import io.quorate.cli.node.NodeOptions;
 import io.quorate.cli.node.OldGeneration;
+import io.quorate.cli.node.WorkerProcess;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
 import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.worker.WorkerOptions;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,18 +31,25 @@ public final class WorkerCommand implements Callable<Integer> {
     public Integer call() throws InvalidSettingsException, StartupException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.WORKER, System.getenv());
         SettingFlags.configureLogging(settings);
-        WorkerOptions options = new NodeOptions(settings, HostEnvironment.inImage()).worker();
-        HostEnvironment.warnIfLowMemory(settings, options.memory(), 1, output);
-        Vertx vertx = EventLoops.open(1);
+        List<WorkerOptions> loops = new NodeOptions(settings, HostEnvironment.inImage()).loops();
+        if (loops.size() == 1) {
+            HostEnvironment.warnIfLowMemory(settings, loops.getFirst().memory(), 1, output);
+        } else {
+            output.note("Each of the " + loops.size() + " loops has "
+                    + (loops.getFirst().memory().tableBytes() >> 20) + " MiB of MEMORY.");
+        }
+        Vertx vertx = EventLoops.open(loops.size());
         OldGeneration.collectEarly();
         NodeRunner run = new NodeRunner(vertx, output);
-        EmbeddedWorker node = new EmbeddedWorker(vertx, options, run::exited);
+        WorkerProcess node = new WorkerProcess(vertx, loops, run::exited);
         return run.run(
                 node,
                 () -> output.event(
                         "started",
-                        "Worker " + node.id() + " is listening on " + node.httpAddress()
-                                + node.redisAddress()
+                        "Worker " + node.id() + " is listening on "
+                                + node.first().httpAddress()
+                                + node.first()
+                                        .redisAddress()
                                         .map(address -> ", Redis protocol on " + address)
                                         .orElse("")));
     }

@@ -59,6 +59,9 @@ public final class WorkerTracker {
     long sequence;
     public Software software = Software.UNKNOWN;
 
+    /** The number of loops of the worker's process. */
+    public int loops = 1;
+
     public boolean draining;
     public boolean diskLow;
     public long skewMillis;
@@ -108,6 +111,7 @@ public final class WorkerTracker {
         incarnation = heartbeat.incarnation();
         sequence = heartbeat.sequence();
         software = heartbeat.software();
+        loops = heartbeat.loops();
         draining = heartbeat.draining();
         diskLow = heartbeat.diskLow();
         skewMillis = heartbeat.wallMillis() - now.wallMillis();
@@ -181,7 +185,11 @@ public final class WorkerTracker {
     }
 
     public boolean stable(Now now) {
-        return healthy() && now.hasElapsed(upSinceNanos, STABLE_MILLIS);
+        return healthy() && hasBeenUpFor(STABLE_MILLIS, now);
+    }
+
+    public boolean hasBeenUpFor(long millis, Now now) {
+        return up() && now.hasElapsed(upSinceNanos, millis);
     }
 
     /** Whether the worker's map is outdated and none was sent recently. */

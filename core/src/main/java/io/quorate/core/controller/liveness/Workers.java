@@ -1,6 +1,8 @@
 package io.quorate.core.controller.liveness;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
@@ -21,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +64,8 @@ public final class Workers {
             tracker.condition = down.test(worker) ? Condition.DOWN : real.condition;
             tracker.draining = real.draining;
             tracker.diskLow = real.diskLow;
+            tracker.loops = real.loops;
+            tracker.fullReport = real.fullReport;
             tracker.skewMillis = real.skewMillis;
         });
         return copy;
@@ -140,26 +145,32 @@ public final class Workers {
                 : tracker.describeLastHeartbeat(now);
     }
 
-    /** Requires two observers, which may include this controller; one suffices in a small cluster. */
+    /** Requires two observing processes, which may include this controller; one suffices in a small cluster. */
     private boolean refusesConnections(WorkerTracker tracker, Now now) {
         if (tracker.inStartupGracePeriod(now)) {
             return false;
         }
         long observers = tracker.link == Link.REFUSED ? 1 : 0;
         if (reportedUnreachable.contains(tracker.id)) {
-            observers += othersUp(tracker)
-                    .filter(other -> other.unreachable.contains(tracker.id))
+            observers += othersUp(tracker, other -> other.unreachable.contains(tracker.id))
                     .limit(2)
                     .count();
         }
         return observers >= 2
                 || (observers == 1
                         && tracker.link != Link.CONNECTED
-                        && othersUp(tracker).skip(SMALL_CLUSTER_PEERS).findAny().isEmpty());
+                        && othersUp(tracker, _ -> true)
+                                .skip(SMALL_CLUSTER_PEERS)
+                                .findAny()
+                                .isEmpty());
     }
 
-    private Stream<WorkerTracker> othersUp(WorkerTracker tracker) {
-        return trackers.values().stream().filter(other -> other != tracker && other.up());
+    /** Returns the processes of the other workers that are up and meet the condition. */
+    private Stream<String> othersUp(WorkerTracker tracker, Predicate<WorkerTracker> condition) {
+        return trackers.values().stream()
+                .filter(other -> other != tracker && other.up() && condition.test(other))
+                .map(other -> Loops.process(other.id))
+                .distinct();
     }
 
     /** Records the workers that refuse this one's connections; returns whether they have changed. */
@@ -265,6 +276,36 @@ public final class Workers {
                 .toList();
     }
 
+    /** Returns the number of processes that are eligible for more replicas. */
+    public int healthyProcesses() {
+        return Loops.countProcesses(healthyWorkers().stream().map(RegisteredWorker::id));
+    }
+
+    /** Returns the other loops that the worker's process has or will start, according to its last heartbeat. */
+    public List<String> siblings(String worker) {
+        WorkerTracker tracker = trackers.get(worker);
+        return tracker == null || tracker.loops == 1
+                ? List.of()
+                : IntStream.rangeClosed(1, tracker.loops)
+                        .mapToObj(number -> Loops.id(Loops.process(worker), number))
+                        .filter(id -> !id.equals(worker))
+                        .toList();
+    }
+
+    /** Whether another loop of the worker's process has a role in the partition, or may still store a replica of it. */
+    public boolean siblingMayHold(String worker, PartitionState partition) {
+        for (String sibling : siblings(worker)) {
+            // An unregistered loop may have been removed with replicas on its disk.
+            if (memberOf(sibling)
+                    .map(member -> partition.needs(member)
+                            || !is(sibling, tracker -> tracker.fullReport && !tracker.held.get(partition.partition())))
+                    .orElse(state.level() >= FeatureLevel.V0_4)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether the worker is known and meets the condition. */
     public boolean is(String worker, Predicate<WorkerTracker> condition) {
         WorkerTracker tracker = trackers.get(worker);
@@ -276,7 +317,9 @@ public final class Workers {
         return trackers.values().stream().allMatch(WorkerTracker::isQuiescent);
     }
 
+    /** Returns the number of processes in which all loops are up. */
     public int up() {
-        return (int) trackers.values().stream().filter(WorkerTracker::up).count();
+        return Loops.countProcesses(trackers.keySet().stream())
+                - Loops.countProcesses(trackers.keySet().stream().filter(id -> !is(id, WorkerTracker::up)));
     }
 }

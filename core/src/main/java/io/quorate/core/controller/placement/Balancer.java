@@ -1,6 +1,7 @@
 package io.quorate.core.controller.placement;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
@@ -46,6 +47,9 @@ public final class Balancer {
 
     private static final int TOLERATED_DIFFERENCE = 1;
     private static final int MAX_PAIRS = 16;
+
+    /** No replica is removed before its successor exists until this long after a restart, since the next may follow. */
+    private static final long RESTART_PAUSE_MILLIS = 300_000;
 
     private final ClusterState state;
     private final Workers workers;
@@ -96,6 +100,9 @@ public final class Balancer {
         }
         if (batch.isEmpty()) {
             balanceReplicas(stable, batch);
+        }
+        if (batch.isEmpty() && index.balances().isEmpty()) {
+            balanceLoops(stable, now, batch);
         }
     }
 
@@ -339,13 +346,69 @@ public final class Balancer {
         }
     }
 
+    /**
+     * Evens out the loops of each process, one replica at a time. They must not hold two replicas of a partition, so the
+     * replica leaves the process first, and rebalancing or repair then brings one to the least loaded loop.
+     */
+    private void balanceLoops(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
+        Map<String, List<RegisteredWorker>> processes = stable.stream()
+                .filter(worker -> !workers.siblings(worker.id()).isEmpty())
+                .collect(
+                        Collectors.groupingBy(worker -> Loops.process(worker.id()), TreeMap::new, Collectors.toList()));
+        List<Member> overloaded = processes.values().stream()
+                .flatMap(loops -> pairs(loops, worker -> index.replicas(worker.id())).stream())
+                .map(Pair::overloaded)
+                .distinct()
+                .sorted(Comparator.comparingInt(loop -> -index.replicas(loop.worker())))
+                .toList();
+        for (Member from : overloaded) {
+            if (batch.isEmpty()) {
+                partitionsOf(from)
+                        .filter(partition -> !partition.isLedBy(from))
+                        .findFirst()
+                        .ifPresent(partition -> moveOutOfProcess(partition, from, now, batch));
+            }
+        }
+    }
+
+    /** Moves the replica to another process in an equally good zone. Without one, removes it if the others suffice. */
+    private void moveOutOfProcess(PartitionState partition, Member from, Now now, MetadataBatch batch) {
+        Configuration current = partition.configuration();
+        PartitionTracker tracker = trackers.apply(partition.partition());
+        List<Member> others = current.members().stream()
+                .filter(member -> !member.equals(from))
+                .toList();
+        Optional<Member> spare = replacement
+                .placement()
+                .pickWorker(
+                        partition.partition(),
+                        current.members(),
+                        worker -> index.replicas(worker.id()),
+                        worker -> gain(partition, from, worker.member()) >= 0);
+        if (spare.isPresent()) {
+            move(partition, from, spare.get(), batch);
+        } else if (others.size() >= Math.max(2, current.writeQuorum())
+                && others.stream()
+                        .allMatch(member -> workers.healthy(member) && isNearlyCaughtUp(partition, member, tracker))
+                && workers.all().stream()
+                        .allMatch(worker -> worker.down() || worker.hasBeenUpFor(RESTART_PAUSE_MILLIS, now))) {
+            batch.startMove(
+                    partition,
+                    List.of(),
+                    new Move(Move.Kind.BALANCE, new Configuration(others, current.writeQuorum())),
+                    "a replica moves to another loop of " + Loops.process(from.worker()));
+        }
+    }
+
     private boolean movable(PartitionState partition, Member from, Member to) {
         Configuration configuration = partition.configuration();
         return partition.move().isEmpty()
                 && index.balances(to.worker()) < maxConcurrentMoves
                 && configuration.contains(from)
                 && !partition.isLedBy(from)
-                && configuration.memberOf(to.worker()).isEmpty()
+                && configuration.members().stream()
+                        .noneMatch(member -> Loops.shareProcess(member.worker(), to.worker()))
+                && !workers.siblingMayHold(to.worker(), partition)
                 && gain(partition, from, to) >= 0;
     }
 

@@ -3,6 +3,7 @@ package io.quorate.core.controller.placement;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
@@ -17,6 +18,9 @@ import java.util.List;
 public final class InitialPlacement {
     /** How long to wait for more workers before starting with fewer than expected. */
     private static final long JOIN_TIMEOUT_MILLIS = 3_000;
+
+    /** How long to wait for announced loops, which cannot start while some node runs an older release. */
+    private static final long LOOP_TIMEOUT_MILLIS = 15_000;
 
     private final ClusterState state;
     private final Workers workers;
@@ -37,16 +41,23 @@ public final class InitialPlacement {
         lastJoinNanos = now.monotonicNanos();
     }
 
+    private boolean awaitsLoops(Now now) {
+        return !now.hasElapsed(lastJoinNanos, LOOP_TIMEOUT_MILLIS)
+                && workers.healthyWorkers().stream()
+                        .flatMap(worker -> workers.siblings(worker.id()).stream())
+                        .anyMatch(loop -> !workers.is(loop, WorkerTracker::up));
+    }
+
     public void propose(Now now, MetadataBatch batch) {
         if (state.settings().isEmpty() || !state.partitions().isEmpty()) {
             return;
         }
         ClusterSettings settings = state.settings().get();
-        int present = workers.healthyWorkers().size();
+        int present = workers.healthyProcesses();
         int expected = expectedWorkers > 0 ? expectedWorkers : settings.replicas();
         boolean timedOut = now.hasElapsed(lastJoinNanos, JOIN_TIMEOUT_MILLIS);
         int writeQuorum = settings.effectiveWriteQuorum();
-        if (present < writeQuorum || (present < expected && !timedOut)) {
+        if (present < writeQuorum || (present < expected && !timedOut) || awaitsLoops(now)) {
             return;
         }
         if (settings.writeQuorum().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.quorate.core.controller.placement;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * Chooses a partition's workers: the first ones on the hash ring that are in distinct regions and zones, where
- * possible, and below their fair share. The result is deterministic.
+ * possible, and below their fair share. No two are loops of one process. The result is deterministic.
  *
  * <p>V. Mirrokni, M. Thorup, M. Zadimoghaddam: "Consistent Hashing with Bounded Loads", SODA 2018.
  */
@@ -20,6 +21,7 @@ final class Placement {
     private static final int NONE = -1;
 
     private final List<RegisteredWorker> workers;
+    private final List<String> processes;
     private final HashRing ring;
     private final PlacementPenalty penalty;
 
@@ -27,6 +29,8 @@ final class Placement {
     Placement(List<RegisteredWorker> workers, String leaderRegion) {
         this.penalty = new PlacementPenalty(leaderRegion);
         this.workers = List.copyOf(workers);
+        this.processes =
+                workers.stream().map(worker -> Loops.process(worker.id())).toList();
         this.ring = new HashRing(workers);
     }
 
@@ -37,7 +41,7 @@ final class Placement {
     /**
      * Returns the members of every partition of a new cluster, preferred leader first.
      *
-     * @param replicas at most the number of workers
+     * @param replicas at most the number of processes
      */
     List<List<Member>> all(int partitions, int replicas) {
         int[] loads = new int[workers.size()];
@@ -45,9 +49,11 @@ final class Placement {
         int[][] proposal = new int[partitions][replicas];
         for (int partition = 0; partition < partitions; partition++) {
             int[] ringOrder = ring.from(partition);
+            List<String> occupied = new ArrayList<>();
             boolean[] taken = new boolean[workers.size()];
             for (int position = 0; position < replicas; position++) {
-                int next = next(ringOrder, taken, loads, maxLoad);
+                int next = next(ringOrder, taken, occupied, loads, maxLoad);
+                occupied.add(processes.get(next));
                 proposal[partition][position] = next;
                 taken[next] = true;
                 loads[next]++;
@@ -66,7 +72,7 @@ final class Placement {
     }
 
     /**
-     * Chooses a worker for an additional replica; empty if every worker already has one.
+     * Chooses a worker for an additional replica; empty if every process already has one.
      *
      * @param load returns a worker's replica count
      */
@@ -90,12 +96,28 @@ final class Placement {
         int[] ringOrder = Arrays.stream(ring.from(partition))
                 .filter(worker -> allowed.test(workers.get(worker)))
                 .toArray();
-        int next = next(ringOrder, taken, loads, fairShare(Arrays.stream(loads).sum()) + 1);
-        return next == NONE ? Optional.empty() : Optional.of(workers.get(next).member());
+        List<String> occupied =
+                members.stream().map(member -> Loops.process(member.worker())).toList();
+        int next = next(
+                ringOrder,
+                taken,
+                occupied,
+                loads,
+                fairShare(Arrays.stream(loads).sum()) + 1);
+        if (next == NONE) {
+            return Optional.empty();
+        }
+        // A later move between the loops of a process is expensive, so the least loaded one is chosen.
+        for (int worker : ringOrder) {
+            if (loads[worker] < loads[next] && processes.get(worker).equals(processes.get(next))) {
+                next = worker;
+            }
+        }
+        return Optional.of(workers.get(next).member());
     }
 
     /** Returns the first worker on the ring with the lowest penalty, preferring one below its share. */
-    private int next(int[] ringOrder, boolean[] taken, int[] loads, int maxLoad) {
+    private int next(int[] ringOrder, boolean[] taken, List<String> occupied, int[] loads, int maxLoad) {
         List<String> zones = new ArrayList<>();
         for (int worker = 0; worker < taken.length; worker++) {
             if (taken[worker]) {
@@ -105,7 +127,7 @@ final class Placement {
         int best = NONE;
         int bestRank = Integer.MAX_VALUE;
         for (int worker : ringOrder) {
-            if (taken[worker]) {
+            if (occupied.contains(processes.get(worker))) {
                 continue;
             }
             int rank = 2 * penalty.of(workers.get(worker).zone(), zones) + (loads[worker] < maxLoad ? 0 : 1);

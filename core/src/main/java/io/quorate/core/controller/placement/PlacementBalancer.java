@@ -1,5 +1,6 @@
 package io.quorate.core.controller.placement;
 
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class PlacementBalancer {
         }
         balance(loads, (members, from, to) -> {
             int position = indexOf(members, from);
-            boolean fits = position != NOT_FOUND && indexOf(members, to) == NOT_FOUND && zonesAllow(members, from, to);
+            boolean fits = position != NOT_FOUND && processesAllow(members, from, to) && zonesAllow(members, from, to);
             if (fits) {
                 members[position] = to;
             }
@@ -118,6 +119,13 @@ final class PlacementBalancer {
                 .boxed()
                 .sorted((a, b) -> direction * Integer.compare(loads[a], loads[b]))
                 .toList();
+    }
+
+    private boolean processesAllow(int[] members, int from, int to) {
+        return IntStream.of(members)
+                .noneMatch(member -> member != from
+                        && Loops.shareProcess(
+                                workers.get(member).id(), workers.get(to).id()));
     }
 
     private boolean zonesAllow(int[] members, int from, int to) {

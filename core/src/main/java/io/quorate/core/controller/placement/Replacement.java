@@ -2,6 +2,7 @@ package io.quorate.core.controller.placement;
 
 import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
@@ -122,7 +123,9 @@ public final class Replacement {
         List<Member> learners = move.target().members().stream()
                 .filter(member -> !partition.configuration().contains(member))
                 .toList();
-        if (learners.stream().noneMatch(learner -> isBeingDropped(learner, partition, tracker))
+        if (learners.stream()
+                        .noneMatch(learner ->
+                                isBeingDropped(learner, partition, tracker) || isOccupied(learner, partition, tracker))
                 && workers.canCommit(move.target())
                 && cancelReason(partition, move, learners).isEmpty()) {
             batch.startMove(
@@ -140,6 +143,19 @@ public final class Replacement {
         return !partition.needs(member)
                 && (tracker.reports.containsKey(member.worker())
                         || progress(partition, tracker, member).isPresent());
+    }
+
+    /** Whether another loop of the process may have a replica. The leader may still replicate to a cancelled learner. */
+    private boolean isOccupied(Member learner, PartitionState partition, PartitionTracker tracker) {
+        List<String> siblings = workers.siblings(learner.worker());
+        return workers.siblingMayHold(learner.worker(), partition)
+                || tracker.peers(partition)
+                        .anyMatch(peer -> peer.learner()
+                                && siblings.contains(peer.member().worker()));
+    }
+
+    private Predicate<RegisteredWorker> vacantFor(PartitionState partition) {
+        return worker -> !workers.siblingMayHold(worker.id(), partition);
     }
 
     private void proceed(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
@@ -277,7 +293,7 @@ public final class Replacement {
         List<Member> members = new ArrayList<>(current.members());
         removeExcess(members, partition);
         replaceLostAndDrained(members, partition, batch);
-        fill(members, partition.partition(), batch);
+        fill(members, partition.partition(), batch, vacantFor(partition));
         addSuccessor(members, partition, batch);
         int targetQuorum = settings().effectiveWriteQuorum();
         int currentQuorum = Math.min(current.writeQuorum(), members.size());
@@ -309,7 +325,12 @@ public final class Replacement {
     private void replaceLostAndDrained(List<Member> members, PartitionState partition, MetadataBatch batch) {
         for (Member member : toRemove(members, partition)) {
             withNewDisk(member)
-                    .or(() -> pickWorker(partition.partition(), members, batch, mayReplace(member, members)))
+                    .or(() -> remainingLoop(member, partition, batch))
+                    .or(() -> pickWorker(
+                            partition.partition(),
+                            members,
+                            batch,
+                            mayReplace(member, members).and(vacantFor(partition))))
                     .ifPresent(candidate -> members.set(members.indexOf(member), candidate));
         }
     }
@@ -340,7 +361,7 @@ public final class Replacement {
                     .filter(member -> workers.lost(member) && !awaited.contains(member.worker()))
                     .filter(member -> pickWorker(number, members, none, mayReplace(member, members))
                             .isEmpty())
-                    .filter(_ -> pickWorker(number, members, none).isPresent())
+                    .filter(_ -> pickWorker(number, members, none, _ -> true).isPresent())
                     .forEach(member -> awaited.add(member.worker()));
         });
         return awaited;
@@ -353,10 +374,20 @@ public final class Replacement {
                 .filter(member -> !member.equals(lost) && workers.healthy(member));
     }
 
-    /** Adds workers until there are REPLICAS members or none is left. */
-    public void fill(List<Member> members, int partition, MetadataBatch batch) {
+    /** Returns another loop of the member's process, if that process has neither the member's loop nor its data any more. */
+    private Optional<Member> remainingLoop(Member member, PartitionState partition, MetadataBatch batch) {
+        String process = Loops.process(member.worker());
+        return workers.lost(member)
+                        && workers.is(process, first -> first.up() && first.loops < Loops.number(member.worker()))
+                ? pickWorker(
+                        partition.partition(), List.of(), batch, worker -> Loops.shareProcess(worker.id(), process))
+                : Optional.empty();
+    }
+
+    /** Adds allowed workers until there are REPLICAS members or none is left. */
+    public void fill(List<Member> members, int partition, MetadataBatch batch, Predicate<RegisteredWorker> allowed) {
         while (members.size() < replicas()) {
-            Optional<Member> candidate = pickWorker(partition, members, batch);
+            Optional<Member> candidate = pickWorker(partition, members, batch, allowed);
             if (candidate.isEmpty()) {
                 return;
             }
@@ -369,12 +400,9 @@ public final class Replacement {
         boolean needsOne = members.stream().anyMatch(member -> partition.isLedBy(member) && workers.drained(member))
                 && members.stream().noneMatch(workers::healthy);
         if (needsOne && members.size() < Limits.MAX_REPLICAS) {
-            pickWorker(partition.partition(), members, batch).ifPresent(members::add);
+            pickWorker(partition.partition(), members, batch, vacantFor(partition))
+                    .ifPresent(members::add);
         }
-    }
-
-    private Optional<Member> pickWorker(int partition, List<Member> members, MetadataBatch batch) {
-        return pickWorker(partition, members, batch, _ -> true);
     }
 
     private Optional<Member> pickWorker(

@@ -4,6 +4,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
@@ -29,6 +30,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The controllers' replicated state machine. Controllers that have applied the same commands have the same state.
@@ -130,6 +132,24 @@ public final class ClusterState {
     /** Returns the registered workers by ID. */
     public SortedMap<String, RegisteredWorker> workers() {
         return Collections.unmodifiableSortedMap(workers);
+    }
+
+    /** Replaces the ID of each process with those of its registered loops, and keeps any other ID. */
+    public List<String> loopsOf(List<String> ids) {
+        return ids.stream()
+                .flatMap(id -> {
+                    List<String> loops = workers.keySet().stream()
+                            .filter(worker -> Loops.process(worker).equals(id))
+                            .toList();
+                    return loops.isEmpty() ? Stream.of(id) : loops.stream();
+                })
+                .distinct()
+                .toList();
+    }
+
+    /** Whether some partition needs this loop or, given the ID of a process, any of its loops. */
+    public boolean needsAnyLoop(String id) {
+        return loopsOf(List.of(id)).stream().anyMatch(this::needs);
     }
 
     public SortedMap<String, WorkerAddress> addresses() {

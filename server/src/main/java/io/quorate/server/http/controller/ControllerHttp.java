@@ -65,6 +65,7 @@ public final class ControllerHttp {
     private final ClusterMonitor monitor;
     private final Context context;
     private final Probes probes;
+    private final ControllerService service;
     private final NodeHttpClient upstream;
     private final StreamProxy streams;
     private final ActiveControllerProxy proxy;
@@ -105,7 +106,8 @@ public final class ControllerHttp {
         this.uiKeys = new UiKeysHandler(service, upstream, settings);
         this.monitor = new ClusterMonitor(vertx, service, upstream, settings.certificates());
         this.context = context;
-        this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
+        this.service = service;
+        this.probes = new Probes(settings.certificates(), scrape);
         Dispatcher table = new Dispatcher(routes());
         var memory = new ClientMemory(CLIENT_MEMORY_BYTES, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
@@ -148,7 +150,10 @@ public final class ControllerHttp {
                 delete("/admin/tokens/{name}", ADMIN, active(access.remove(AccessRules::withoutToken))),
                 get("/admin/whoami", AUTHENTICATED, access::whoAmI),
                 get("/livez", NONE, probes::live),
-                get("/readyz", NONE, probes::ready),
+                get(
+                        "/readyz",
+                        NONE,
+                        exchange -> probes.ready(exchange, service.status().checks())),
                 get("/rolloutz", NONE, this::rollout),
                 get("/metrics", MONITOR, probes::metrics),
                 get("/openapi.json", NONE, new OpenApi("controller")::handle),

@@ -2,6 +2,7 @@ package io.quorate.server.http.controller;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.WorkerService.KeyPage;
@@ -17,6 +18,7 @@ import io.quorate.server.http.kv.KeyPages;
 import io.quorate.server.http.outgoing.NodeHttpClient;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +49,11 @@ final class UiKeysHandler {
             exchange.auditForbidden();
             throw ProblemException.of(exchange.caller().denial());
         }
-        List<WorkerView> workers = UiKvHandler.candidates(service, query.text("worker"));
+        // Any loop lists the keys of its whole process.
+        Map<String, WorkerView> processes = new LinkedHashMap<>();
+        UiKvHandler.candidates(service, query.text("worker"))
+                .forEach(worker -> processes.putIfAbsent(Loops.process(worker.worker()), worker));
+        List<WorkerView> workers = List.copyOf(processes.values());
         new Merge(exchange, keys, workers.size()).start(workers);
     }
 

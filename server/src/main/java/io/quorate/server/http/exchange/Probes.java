@@ -14,27 +14,21 @@ public final class Probes {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
     private static final List<String> PARAMETERS = List.of("verbose");
 
-    private final Supplier<SequencedMap<String, Boolean>> checks;
     private final Certificates certificates;
     private final Supplier<String> scrape;
 
     /**
-     * @param checks the result of each readiness check, by name
      * @param certificates reports an expiring certificate, which does not affect readiness
      * @param scrape returns the metrics in the Prometheus text format
      */
-    public Probes(Supplier<SequencedMap<String, Boolean>> checks, Certificates certificates, Supplier<String> scrape) {
-        this.checks = checks;
+    public Probes(Certificates certificates, Supplier<String> scrape) {
+
         this.certificates = certificates;
         this.scrape = scrape;
     }
 
     public void live(Exchange exchange) {
         exchange.json(200, json -> json.writeStringProperty("status", "live"));
-    }
-
-    public void ready(Exchange exchange) {
-        ready(exchange, checks.get());
     }
 
     /** Responds with 200 if all checks pass, and otherwise with 503 and the names of the failed checks. */

@@ -96,7 +96,7 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
     }
 
     /** Adds up the rates of several workers, and keeps the highest items. */
-    static Activity merged(Collection<Activity> workers, List<String> unreported) {
+    public static Activity merged(Collection<Activity> workers, List<String> unreported) {
         Map<HotKey, Double> keys = new HashMap<>();
         Map<Integer, Double> partitions = new HashMap<>();
         for (Activity worker : workers) {

@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.activity.TrafficHistory;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Serves {@code /ui/api/overview} and {@code /admin/activity}. A standby polls the workers too, so that it has their
@@ -92,7 +94,8 @@ public final class ClusterMonitor {
     private void poll() {
         if (ticks++ % ticksPerPoll() == 0) {
             askAll(
-                    "/stats",
+                    service.map().workers(),
+                    worker -> Loops.number(worker) == 1 ? "/stats" : "/stats?loop=" + Loops.number(worker),
                     Map.of(),
                     result -> MonitorJson.read(result, WorkerSample.class)
                             .map(sample -> new TrafficHistory.Received(sample, now())),
@@ -106,11 +109,11 @@ public final class ClusterMonitor {
 
     /** Calls back with the usable responses, by worker. */
     private <T> void askAll(
-            String path,
+            Map<String, WorkerAddress> workers,
+            UnaryOperator<String> path,
             Map<String, String> headers,
             Function<NodeHttpClient.Result, Optional<T>> parser,
             Consumer<Map<String, T>> callback) {
-        Map<String, WorkerAddress> workers = service.map().workers();
         Map<String, T> responses = new TreeMap<>();
         if (workers.isEmpty()) {
             callback.accept(responses);
@@ -118,7 +121,8 @@ public final class ClusterMonitor {
         }
         Set<String> pending = new HashSet<>(workers.keySet());
         workers.forEach((worker, address) -> upstream.send(
-                new NodeHttpClient.Request("GET", address.http(), path, headers, Bytes.EMPTY, TIMEOUT_MILLIS),
+                new NodeHttpClient.Request(
+                        "GET", address.http(), path.apply(worker), headers, Bytes.EMPTY, TIMEOUT_MILLIS),
                 result -> {
                     parser.apply(result).ifPresent(response -> responses.put(worker, response));
                     if (pending.remove(worker) && pending.isEmpty()) {
@@ -128,6 +132,7 @@ public final class ClusterMonitor {
     }
 
     public void overview(Exchange exchange) {
+        exchange.query(List.of());
         Now now = now();
         Map<String, Worker> workers = new TreeMap<>();
         history.latest()
@@ -160,12 +165,15 @@ public final class ClusterMonitor {
     /** The workers authenticate the user themselves, and omit the keys that the user may not read. */
     public void activity(Exchange exchange) {
         exchange.query(List.of());
+        Map<String, WorkerAddress> processes = new TreeMap<>(service.map().workers());
+        processes.keySet().removeIf(worker -> Loops.number(worker) > 1);
         askAll(
-                "/activity",
+                processes,
+                _ -> "/activity",
                 exchange.forwardingHeaders(),
                 result -> MonitorJson.read(result, Activity.class),
                 exchange.guarded(responses -> {
-                    List<String> unreported = service.map().workers().keySet().stream()
+                    List<String> unreported = processes.keySet().stream()
                             .filter(worker -> !responses.containsKey(worker))
                             .sorted()
                             .toList();

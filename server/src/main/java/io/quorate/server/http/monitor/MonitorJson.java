@@ -3,7 +3,6 @@ package io.quorate.server.http.monitor;
 import io.quorate.api.Bytes;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.outgoing.NodeHttpClient;
-import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -17,9 +16,8 @@ public final class MonitorJson {
 
     private MonitorJson() {}
 
-    /** Responds to a request that takes no parameters. */
     public static void respond(Exchange exchange, Object body) {
-        exchange.query(List.of());
+
         exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(body)));
     }
 

@@ -41,6 +41,7 @@ public final class HeartbeatJson {
             .put("stopped", 0)
             .put("diskLow", false)
             .put("accessVersion", 0)
+            .put("loops", 1)
             .putNull("levelProblem")
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
@@ -70,7 +71,8 @@ public final class HeartbeatJson {
     private interface ResponseTypes {}
 
     public static Bytes write(Heartbeat heartbeat) {
-        return versioned(MAPPER.valueToTree(heartbeat));
+        ObjectNode members = MAPPER.valueToTree(heartbeat);
+        return versioned(heartbeat.loops() == 1 ? members.without("loops") : members);
     }
 
     /** Returns empty unless the body is a valid heartbeat of this version. */

@@ -2,10 +2,13 @@ package io.quorate.server.http.worker;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
+import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
@@ -32,6 +35,7 @@ import io.quorate.server.http.monitor.MonitorJson;
 import io.quorate.server.http.watch.WatchHandler;
 import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.http.watch.WatchScheduler;
+import io.quorate.server.http.worker.LoopServers.Loop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -39,6 +43,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import tools.jackson.core.JsonGenerator;
@@ -59,7 +66,8 @@ public final class WorkerHttp {
     private final WatchMetrics watchMetrics = new WatchMetrics();
     private final WatchHandler watch;
     private final ReplicateHandler replicate;
-    private final LongFunction<Optional<Bytes>> scanPositions;
+    private final LoopServers loops;
+    private final Loop self;
     private final MapHandler map;
     private final Probes probes;
     private final OpenApi openApi = new OpenApi("worker");
@@ -78,7 +86,8 @@ public final class WorkerHttp {
             ClientMemory memory,
             Supplier<String> scrape,
             RequestMeter meter,
-            LongFunction<Optional<Bytes>> scanPositions) {
+            LongFunction<Optional<Bytes>> scanPositions,
+            LoopServers loops) {
         this.service = service;
         this.access = settings.access();
         this.kv = new KvHandler(service, settings);
@@ -88,19 +97,22 @@ public final class WorkerHttp {
         this.session = new SessionHandler(service, settings);
         this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
         this.replicate = new ReplicateHandler(service, settings);
-        this.scanPositions = scanPositions;
+        this.loops = loops;
+        this.self = new Loop(context, service, scanPositions);
         this.map = new MapHandler(service::map, settings.access());
-        this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
+        this.probes = new Probes(settings.certificates(), scrape);
         this.listener = new HttpListener(vertx, context, settings, memory, WorkerHttp::permission, this::route, meter);
     }
 
     /** Starts listening. Completes with the port, or fails with a message for the operator. */
     public Future<Integer> start() {
-        return listener.start();
+        loops.add(self);
+        return listener.start().onFailure(_ -> loops.remove(self));
     }
 
     /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
+        loops.remove(self);
         return listener.close(grace);
     }
 
@@ -148,22 +160,85 @@ public final class WorkerHttp {
             case "/keys" -> Routes.get(exchange, this::keys);
             case "/scan-position" -> Routes.get(exchange, this::scanPosition);
             case "/pull" -> Routes.post(exchange, path, this::pull);
-            case "/stats" -> Routes.get(exchange, get -> MonitorJson.respond(get, service.sample()));
-            case "/activity" ->
-                Routes.get(exchange, get -> MonitorJson.respond(get, Activity.of(service, get.permissions())));
+            case "/stats" -> Routes.get(exchange, this::stats);
+            case "/activity" -> Routes.get(exchange, this::activity);
             case "/map" -> Routes.get(exchange, map::handle);
-            case "/health" -> Routes.get(exchange, this::health);
+            case "/health" ->
+                Routes.get(exchange, get -> status(get, WorkerService::status, status -> health(get, status)));
             case "/livez" -> Routes.get(exchange, probes::live);
-            case "/readyz" -> Routes.get(exchange, probes::ready);
-            case "/rolloutz" -> Routes.get(exchange, get -> probes.ready(get, service.rolloutChecks()));
+            case "/readyz" ->
+                Routes.get(
+                        exchange,
+                        get -> status(get, WorkerService::status, status -> probes.ready(get, status.checks())));
+            case "/rolloutz" ->
+                Routes.get(
+                        exchange,
+                        get -> status(get, WorkerHttp::rolloutStatus, status -> probes.ready(get, status.checks())));
             case "/metrics" -> Routes.get(exchange, probes::metrics);
             case "/openapi.json" -> Routes.get(exchange, openApi::handle);
             default -> Routes.notFound(exchange, PATHS);
         }
     }
 
-    private void health(Exchange exchange) {
-        WorkerStatus status = service.status();
+    private <T> void askLoops(Exchange exchange, BiConsumer<Loop, Consumer<T>> query, Consumer<List<T>> callback) {
+        loops.ask(self, query)
+                .onSuccess(exchange.guarded(callback)::accept)
+                .onFailure(_ -> exchange.reject(
+                        ProblemException.of(Problem.INTERNAL, "A loop of this worker did not respond. Try again.")));
+    }
+
+    private <T> void readLoops(Exchange exchange, Function<Loop, T> read, Consumer<List<T>> callback) {
+        askLoops(exchange, (loop, reply) -> reply.accept(read.apply(loop)), callback);
+    }
+
+    private void status(
+            Exchange exchange, Function<WorkerService, WorkerStatus> ofLoop, Consumer<WorkerStatus> callback) {
+        readLoops(
+                exchange,
+                loop -> ofLoop.apply(loop.service()),
+                all -> callback.accept(loops.combine(all, service.map())));
+    }
+
+    private static WorkerStatus rolloutStatus(WorkerService loop) {
+        WorkerStatus status = loop.status();
+        return new WorkerStatus(
+                status.worker(),
+                status.cluster(),
+                status.incarnation(),
+                status.partitionsHeld(),
+                status.partitionsLed(),
+                status.draining(),
+                loop.rolloutChecks(),
+                status.software());
+    }
+
+    private void stats(Exchange exchange) {
+        int number = exchange.query(List.of("loop")).number("loop", 1, Loops.MAX, 1);
+        readLoops(
+                exchange,
+                loop -> Optional.of(loop.service())
+                        .filter(each -> Loops.number(each.status().worker()) == number)
+                        .map(WorkerService::sample),
+                samples -> MonitorJson.respond(
+                        exchange,
+                        samples.stream()
+                                .flatMap(Optional::stream)
+                                .findFirst()
+                                .orElseThrow(
+                                        () -> ProblemException.badRequest("Loop " + number + " is not running."))));
+    }
+
+    private void activity(Exchange exchange) {
+        exchange.query(List.of());
+        Permissions reader = exchange.permissions();
+        readLoops(
+                exchange,
+                loop -> Activity.of(loop.service(), reader),
+                all -> MonitorJson.respond(
+                        exchange, all.size() == 1 ? all.getFirst() : Activity.merged(all, List.of())));
+    }
+
+    private void health(Exchange exchange, WorkerStatus status) {
         exchange.json(200, json -> {
             json.writeStringProperty("status", "worker up");
             json.writeStringProperty("id", status.worker());
@@ -188,7 +263,16 @@ public final class WorkerHttp {
             String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
             access.audit("asked", exchange.caller(), "list " + prefix, "served");
         }
-        service.keys(query, exchange.guarded(page -> KeyPages.respond(exchange, page, _ -> {})));
+        this.<KeyPage>askLoops(exchange, (loop, reply) -> loop.service().keys(query, reply), pages -> {
+            List<Bytes> keys = pages.stream()
+                    .flatMap(page -> page.keys().stream())
+                    .sorted()
+                    .distinct()
+                    .toList();
+            boolean more = keys.size() > query.limit() || pages.stream().anyMatch(KeyPage::more);
+            KeyPages.respond(
+                    exchange, new KeyPage(keys.stream().limit(query.limit()).toList(), more), _ -> {});
+        });
     }
 
     /** Resolves one of this worker's Redis SCAN cursors for another worker. */
@@ -197,8 +281,16 @@ public final class WorkerHttp {
         if (!cursor.matches("\\d{1,18}")) {
             throw ProblemException.badRequest("cursor must be a number returned by SCAN.");
         }
-        Bytes position = scanPositions
-                .apply(Long.parseLong(cursor))
+        readLoops(
+                exchange,
+                loop -> loop.scanPositions().apply(Long.parseLong(cursor)),
+                found -> respondWithPosition(exchange, found));
+    }
+
+    private static void respondWithPosition(Exchange exchange, List<Optional<Bytes>> found) {
+        Bytes position = found.stream()
+                .flatMap(Optional::stream)
+                .findFirst()
                 .orElseThrow(() -> ProblemException.of(
                         Problem.POSITION_GONE, "This worker no longer has that cursor. Restart the SCAN from 0."));
         exchange.json(
@@ -208,15 +300,24 @@ public final class WorkerHttp {
     }
 
     private void pull(Exchange exchange) {
-        service.pull(exchange.guarded(report -> exchange.json(200, json -> write(json, report))));
+        this.<PullReport>askLoops(
+                exchange,
+                (loop, reply) -> loop.service().pull(reply),
+                reports -> exchange.json(200, json -> write(json, reports)));
     }
 
-    private static void write(JsonGenerator json, PullReport report) {
-        json.writeNumberProperty("partitions", report.partitions());
-        json.writeNumberProperty("behind", report.behind());
-        json.writeNumberProperty("repaired", report.repaired());
-        json.writeNumberProperty("snapshots", report.snapshots());
-        json.writeNumberProperty("bytes", report.bytes());
-        json.writeNumberProperty("millis", report.millis());
+    private static void write(JsonGenerator json, List<PullReport> reports) {
+        json.writeNumberProperty(
+                "partitions", reports.stream().mapToLong(PullReport::partitions).sum());
+        json.writeNumberProperty(
+                "behind", reports.stream().mapToLong(PullReport::behind).sum());
+        json.writeNumberProperty(
+                "repaired", reports.stream().mapToLong(PullReport::repaired).sum());
+        json.writeNumberProperty(
+                "snapshots", reports.stream().mapToLong(PullReport::snapshots).sum());
+        json.writeNumberProperty(
+                "bytes", reports.stream().mapToLong(PullReport::bytes).sum());
+        json.writeNumberProperty(
+                "millis", reports.stream().mapToLong(PullReport::millis).max().orElseThrow());
     }
 }

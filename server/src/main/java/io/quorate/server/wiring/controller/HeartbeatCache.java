@@ -103,6 +103,7 @@ public final class HeartbeatCache {
                 before.stopped(),
                 false,
                 before.accessVersion(),
-                before.watermark().max(new Watermark(0, durableSequence)));
+                before.watermark().max(new Watermark(0, durableSequence)),
+                before.loops());
     }
 }

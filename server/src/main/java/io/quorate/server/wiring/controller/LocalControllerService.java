@@ -3,6 +3,7 @@ package io.quorate.server.wiring.controller;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
@@ -149,7 +150,7 @@ final class LocalControllerService implements ControllerService {
                 activeAddress,
                 loop.core().map().cluster(),
                 loop.core().workersUp(),
-                loop.core().map().workers().size(),
+                Loops.countProcesses(loop.core().map().workers().keySet().stream()),
                 checks,
                 software.get(),
                 loop.core().state().level(),

@@ -62,19 +62,21 @@ final class ClientServers {
                 memory,
                 instrumentation.scrape(),
                 instrumentation.http(),
-                cursor -> redis.flatMap(server -> server.position(cursor)));
+                cursor -> redis.flatMap(server -> server.position(cursor)),
+                options.process().servers());
     }
 
     /**
      * By default, half of the memory for requests in flight, or a tenth of a large heap. The latter shrinks with the former
-     * if many workers share the heap.
+     * if many workers share the heap. The loops of a worker divide it.
      */
     static long clientMemoryBytes(WorkerOptions options) {
+        int loops = options.process().loops();
         if (options.settings().isGiven(Setting.CLIENT_MEMORY)) {
-            return options.settings().bytes(Setting.CLIENT_MEMORY);
+            return Math.max(ClientMemory.MIN_LIMIT_BYTES, options.settings().bytes(Setting.CLIENT_MEMORY) / loops);
         }
         long workBytes = options.memory().workBytes();
-        double share = (double) workBytes / WorkerSettings.STANDARD_WORK_BYTES / HEAP_DIVISOR;
+        double share = Math.min(1.0 / loops, (double) workBytes / WorkerSettings.STANDARD_WORK_BYTES) / HEAP_DIVISOR;
         long ofHeap = (long) (share * Runtime.getRuntime().maxMemory());
         return Math.max(ClientMemory.MIN_LIMIT_BYTES, Math.max(workBytes / 2, ofHeap));
     }

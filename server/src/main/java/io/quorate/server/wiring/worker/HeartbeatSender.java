@@ -205,7 +205,8 @@ final class HeartbeatSender {
                 self.stopped(),
                 health.diskLow(),
                 authenticator.rules().version(),
-                new Watermark(self.confirmed(), loop.core().durableSequence()));
+                new Watermark(self.confirmed(), loop.core().durableSequence()),
+                options.process().loops());
     }
 
     private void handleResponse(HeartbeatClient.Reply reply) {

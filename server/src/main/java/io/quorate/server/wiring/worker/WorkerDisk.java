@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.replica.state.Recovery;
@@ -36,11 +37,12 @@ import org.slf4j.LoggerFactory;
  * <p>If the log or the store's metadata is corrupt, the files are quarantined and the worker starts empty with a new
  * disk UUID. It is then a new member, so its lost data never counts towards a quorum.
  */
-final class WorkerDisk {
+public final class WorkerDisk {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDisk.class);
     private static final int MAX_ATTEMPTS = 2;
 
-    private static final Set<String> NOT_QUARANTINED = Set.of("LOCK", DataDirectory.TLS_REQUIRED, ".quorate");
+    private static final Set<String> NOT_QUARANTINED =
+            Set.of("LOCK", DataDirectory.TLS_REQUIRED, DataDirectory.LOOPS, ".quorate");
 
     private final DataDirectory directory;
     private final IdentityFile identityFile;
@@ -84,6 +86,29 @@ final class WorkerDisk {
             closeQuietly(directory);
             throw e;
         }
+    }
+
+    /** Returns the ID of the worker to which any loop in the data directory belongs, or else a generated one. */
+    public static String storedOrNewId(Path dataDir) throws StartupException {
+        for (int number = 1; number <= Loops.MAX; number++) {
+            Optional<Identity> stored =
+                    new IdentityFile(DataDirectory.internal(DataDirectory.ofLoop(dataDir, number), "identity")).read();
+            if (stored.isPresent()) {
+                return Loops.process(stored.get().worker());
+            }
+        }
+        return "w-" + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    /** Recovers the directory of a loop that is not running, and returns whether it stores any replica. */
+    public static boolean holdsReplicas(WorkerOptions options) throws StartupException {
+        WorkerDisk disk = open(options, new LogRelay());
+        try {
+            disk.close();
+        } catch (IOException e) {
+            throw new StartupException("Cannot close the data directory " + options.dataDir() + ": " + e, e);
+        }
+        return !disk.recovery().held().isEmpty();
     }
 
     private static void closeQuietly(DataDirectory directory) {
@@ -140,8 +165,7 @@ final class WorkerDisk {
     private static Identity identify(IdentityFile file, WorkerOptions options) throws StartupException {
         Optional<Identity> stored = file.read();
         if (stored.isEmpty()) {
-            String id = options.id()
-                    .orElseGet(() -> "w-" + UUID.randomUUID().toString().substring(0, 8));
+            String id = options.id().isPresent() ? options.id().get() : storedOrNewId(options.dataDir());
             return new Identity(id, UUID.randomUUID(), 0, Optional.empty(), options.storage());
         }
         Identity identity = stored.get();

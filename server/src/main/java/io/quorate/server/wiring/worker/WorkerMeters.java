@@ -2,25 +2,25 @@ package io.quorate.server.wiring.worker;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.quorate.server.redis.pubsub.PubSubMetrics;
+import io.quorate.server.telemetry.Telemetry;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Registers a worker's statistics as {@code quorate_…} metrics, in base units. */
 public final class WorkerMeters {
-    private final MeterRegistry registry;
+    private final Telemetry telemetry;
     private final Supplier<WorkerStats> stats;
 
-    private WorkerMeters(MeterRegistry registry, Supplier<WorkerStats> stats) {
-        this.registry = registry;
+    private WorkerMeters(Telemetry telemetry, Supplier<WorkerStats> stats) {
+        this.telemetry = telemetry;
         this.stats = stats;
     }
 
     /** The statistics are read at each scrape. */
-    public static void bind(MeterRegistry registry, Supplier<WorkerStats> stats) {
-        WorkerMeters meters = new WorkerMeters(registry, stats);
+    public static void bind(Telemetry telemetry, Supplier<WorkerStats> stats) {
+        WorkerMeters meters = new WorkerMeters(telemetry, stats);
         meters.gauge("quorate.partitions.held", "Number of replicas on this worker.", WorkerStats::partitionsHeld);
         meters.gauge(
                 "quorate.partitions.led", "Number of partitions that this worker leads.", WorkerStats::partitionsLed);
@@ -188,19 +188,22 @@ public final class WorkerMeters {
                     .description(
                             "Subscribers disconnected for not reading, for missed messages or for lost permissions.")
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT))
-                    .register(registry);
+                    .tags(telemetry.tags())
+                    .register(telemetry.registry());
         }
     }
 
     private void gauge(String name, String description, ToDoubleFunction<WorkerStats> value) {
         Gauge.builder(name, () -> value.applyAsDouble(stats.get()))
                 .description(description)
-                .register(registry);
+                .tags(telemetry.tags())
+                .register(telemetry.registry());
     }
 
     private void counter(String name, String description, ToDoubleFunction<WorkerStats> value) {
         FunctionCounter.builder(name, stats, supplier -> value.applyAsDouble(supplier.get()))
                 .description(description)
-                .register(registry);
+                .tags(telemetry.tags())
+                .register(telemetry.registry());
     }
 }

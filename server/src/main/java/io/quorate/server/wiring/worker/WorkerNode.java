@@ -4,6 +4,8 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.HeartbeatResponse;
@@ -40,6 +42,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -131,7 +134,8 @@ public final class WorkerNode {
         vertx.eventLoopGroup().forEach(loop -> loops.add((EventLoop) loop));
         return vertx.contextBuilder()
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)
-                .withEventLoop(loops.get(Math.floorMod(id.hashCode(), loops.size())))
+                .withEventLoop(
+                        loops.get(Math.floorMod(Loops.process(id).hashCode() + Loops.number(id) - 1, loops.size())))
                 .build();
     }
 
@@ -139,8 +143,8 @@ public final class WorkerNode {
         try {
             return SecureLinks.of(
                     options.tls(),
-                    new Subject(Subject.Kind.WORKER, id()),
-                    disk.internal(DataDirectory.TLS_REQUIRED),
+                    new Subject(Subject.Kind.WORKER, Loops.process(id())),
+                    DataDirectory.internal(options.process().dataDir(), DataDirectory.TLS_REQUIRED),
                     options.controllers().stream().anyMatch(HttpAddress::isTls));
         } catch (StartupException e) {
             closeDisk();
@@ -220,13 +224,17 @@ public final class WorkerNode {
         ClientServers created = new ClientServers(
                 vertx, context, service, options, secure, activity.observing(instrumentation), authenticator, shared);
         servers = created;
-        return created.start();
+        // A further loop takes its share of the connections only once it can serve them.
+        return Loops.number(id()) == 1
+                ? created.start()
+                : Future.succeededFuture(new ClientServers.Bound(
+                        options.httpPort(), options.redisPort().stream().boxed().findFirst()));
     }
 
     private void startServices(ClientServers.Bound ports) {
-        PeerLinks opened = java.util.Objects.requireNonNull(links);
+        PeerLinks opened = Objects.requireNonNull(links);
         int peerPort = opened.listeningAt().map(HostPort::port).orElse(options.peerPort());
-        String host = options.host().equals("0.0.0.0") ? "127.0.0.1" : options.host();
+        String host = localHost();
         httpAddress = options.advertisedHttp().orElse("http://" + host + ":" + ports.http());
         WorkerAddress address =
                 new WorkerAddress(httpAddress, options.advertisedPeer().orElse(host + ":" + peerPort));
@@ -260,6 +268,10 @@ public final class WorkerNode {
         LOG.info("Worker {} is listening on {} (Redis: {})", id(), httpAddress, redisAddress.orElse("disabled"));
     }
 
+    private String localHost() {
+        return options.host().equals("0.0.0.0") ? "127.0.0.1" : options.host();
+    }
+
     private PeerIdentity peerIdentity() {
         Identity identity = disk.identity();
         return new PeerIdentity(
@@ -272,6 +284,14 @@ public final class WorkerNode {
         map.workers()
                 .forEach(
                         (worker, address) -> HostPort.parse(address.peer()).ifPresent(peer -> peers.put(worker, peer)));
+        // The bound address, unlike an advertised one, connects the loops of a process in memory.
+        for (int number = 1; number <= options.process().loops(); number++) {
+            int offset = number - Loops.number(id());
+            if (offset != 0) {
+                peers.replace(
+                        Loops.id(Loops.process(id()), number), new HostPort(localHost(), options.peerPort() + offset));
+            }
+        }
         if (links != null) {
             links.addresses(peers);
         }
@@ -289,7 +309,15 @@ public final class WorkerNode {
         public boolean registered(UUID cluster, int level) {
             try {
                 boolean joins = disk.identity().cluster().isEmpty();
+                boolean isFirstResponse =
+                        disk.identity().confirmed() != disk.identity().incarnation();
                 disk.registered(cluster, level);
+                if (isFirstResponse && Loops.number(id()) > 1) {
+                    Objects.requireNonNull(servers).start().onFailure(WorkerNode.this::fatal);
+                }
+                if (level >= FeatureLevel.V0_4) {
+                    options.process().mayAddLoops().complete(true);
+                }
                 if (joins) {
                     LOG.info("Joined cluster {}", cluster);
                 }

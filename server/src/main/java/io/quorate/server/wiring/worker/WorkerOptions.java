@@ -4,12 +4,14 @@ import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Settings;
+import io.quorate.server.http.worker.LoopServers;
 import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A worker's settings, plus the values that are derived from several settings or from the environment. A plain setting
@@ -39,7 +41,24 @@ public record WorkerOptions(
         Set<String> allowedHosts,
         Optional<NodeTls> tls,
         AuditLog.Scope audit,
-        BackupSecrets backupSecrets) {
+        BackupSecrets backupSecrets,
+        Shared process) {
+    /**
+     * What the loops of one worker share.
+     *
+     * @param dataDir the directory of the first loop, which contains those of the others
+     * @param mayAddLoops completes when a cluster whose feature level allows further loops has accepted the worker
+     */
+    public record Shared(Path dataDir, LoopServers servers, CompletableFuture<Boolean> mayAddLoops) {
+        public Shared(Path dataDir, int loops) {
+            this(dataDir, new LoopServers(loops), new CompletableFuture<>());
+        }
+
+        public int loops() {
+            return servers.loops();
+        }
+    }
+
     public WorkerOptions {
         controllers = List.copyOf(controllers);
         allowedHosts = Set.copyOf(allowedHosts);

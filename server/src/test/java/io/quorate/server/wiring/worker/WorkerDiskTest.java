@@ -51,7 +51,8 @@ class WorkerDiskTest {
                         Set.of(),
                         Optional.empty(),
                         AuditLog.Scope.OFF,
-                        BackupSecrets.NONE),
+                        BackupSecrets.NONE,
+                        new WorkerOptions.Shared(directory, 1)),
                 NOBODY);
     }
 
