@@ -115,6 +115,11 @@ class LoopsIT {
                                 .hasSize(KEYS));
         assertThat(get("w1", "/keys?limit=150").json().has("cursor")).isTrue();
         assertThat(get("w1", "/stats?loop=3").status()).isEqualTo(400);
+        for (int key = 0; key < 16; key++) {
+            assertThat(get("w1", "/kv/key" + key + "?consistency=local").body()).isEqualTo("value" + key);
+        }
+        assertThat(clients.get(0).call("CLIENT", "ID"))
+                .isNotEqualTo(clients.get(1).call("CLIENT", "ID"));
         List<String> keys = new ArrayList<>();
         String cursor = "0";
         for (int page = 0; page < KEYS && (page == 0 || !cursor.equals("0")); page++) {

@@ -8,6 +8,7 @@ import io.quorate.api.ReadRequest;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
@@ -325,11 +326,15 @@ final class Gateway {
     }
 
     private boolean tooFewWorkers() {
-        return map.version() > 0 && map.workers().size() < map.writeQuorum();
+        return map.version() > 0 && processes() < map.writeQuorum();
+    }
+
+    private int processes() {
+        return Loops.countProcesses(map.workers().keySet().stream());
     }
 
     private String tooFewWorkersDetail() {
-        int registered = map.workers().size();
+        int registered = processes();
         return "%d worker%s registered, WRITE_QUORUM is %d: start another worker, or create the cluster with WRITE_QUORUM=%d"
                 .formatted(registered, registered == 1 ? " is" : "s are", map.writeQuorum(), Math.max(1, registered));
     }

@@ -4,6 +4,7 @@ import io.quorate.api.Consistency;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
@@ -24,6 +25,14 @@ final class RegionalReads {
 
     /** Returns the nearby replica to query; empty if there is none, or if a bounded read's leader is in this region. */
     static Optional<String> nearbyReplica(ReadRequest read, PartitionRoute route, ClusterMap map, String self) {
+        if (read.consistency() == Consistency.LOCAL) {
+            // A client cannot choose among the loops of a worker.
+            for (Member member : route.configuration().members()) {
+                if (!member.worker().equals(self) && Loops.shareProcess(member.worker(), self)) {
+                    return Optional.of(member.worker());
+                }
+            }
+        }
         String region = map.regions().get(self);
         if (region == null || route.configuration().memberOf(self).isPresent()) {
             return Optional.empty();

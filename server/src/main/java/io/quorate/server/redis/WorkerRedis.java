@@ -2,6 +2,7 @@ package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.cluster.Loops;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.RedisBatchMerger;
@@ -84,7 +85,8 @@ public final class WorkerRedis {
                 limits,
                 context,
                 delays,
-                new ClientRegistry(),
+                new ClientRegistry(
+                        System::nanoTime, Loops.number(settings.shared().peers().self())),
                 new ScanPositions(System::nanoTime, positions),
                 new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
                 meter,
@@ -173,7 +175,10 @@ public final class WorkerRedis {
 
     /** Resolves one of this worker's SCAN cursors for another worker. Called on the event loop. */
     public Optional<Bytes> position(long cursor) {
-        return shared.positions().find(cursor).map(ScanPositions.Position::encoded);
+        return shared.positions()
+                .find(cursor)
+                .filter(_ -> ScanPositions.belongsTo(shared.service().status().worker(), cursor))
+                .map(ScanPositions.Position::encoded);
     }
 
     /** The number of open connections. */

@@ -113,7 +113,8 @@ public final class Telemetry implements AutoCloseable {
     private Timer timer(String family, String outcome) {
         return Timer.builder("quorate.redis.commands")
                 .description("Redis command latency, from arrival to reply.")
-                .tags(tags).tags("family", family, "outcome", outcome)
+                .tags(tags)
+                .tags("family", family, "outcome", outcome)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }

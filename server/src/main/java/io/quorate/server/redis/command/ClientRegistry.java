@@ -15,6 +15,8 @@ public final class ClientRegistry {
     /** The concurrent scans of one page, of which a leader admits as many. */
     private static final int MAX_PAGES = 16;
 
+    private static final int ID_BITS_PER_LOOP = 40;
+
     final ScanQueue listings = new ScanQueue(MAX_LISTINGS);
     final ScanQueue pages = new ScanQueue(MAX_PAGES);
 
@@ -24,6 +26,7 @@ public final class ClientRegistry {
     private final LongSupplier clock;
     private final AtomicInteger blocked = new AtomicInteger();
 
+    private final long idsAbove;
     private long opened;
     private long commands;
 
@@ -33,6 +36,12 @@ public final class ClientRegistry {
 
     /** @param clock times commands, in nanoseconds */
     public ClientRegistry(LongSupplier clock) {
+        this(clock, 1);
+    }
+
+    /** Each loop of a worker has its own range of IDs, so that CLIENT UNBLOCK never finds the wrong client. */
+    public ClientRegistry(LongSupplier clock, int loop) {
+        this.idsAbove = (long) (loop - 1) << ID_BITS_PER_LOOP;
         this.clock = clock;
     }
 
@@ -42,7 +51,7 @@ public final class ClientRegistry {
 
     /** Allocates a connection id. */
     public long next() {
-        return ++opened;
+        return idsAbove + ++opened;
     }
 
     public void add(ClientState client) {

@@ -65,7 +65,7 @@ public final class ScanPositions {
     }
 
     /** Whether the worker may have issued the cursor; hashes can collide. */
-    static boolean belongsTo(String worker, long cursor) {
+    public static boolean belongsTo(String worker, long cursor) {
         return hash(worker) == cursor >>> WORKER_SHIFT;
     }
 
