@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.command.CostsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
 import io.quorate.benchmarks.command.LoadCommand;
 import io.quorate.benchmarks.command.PeersCommand;
@@ -23,6 +24,7 @@ import redis.clients.jedis.exceptions.JedisException;
         subcommands = {
             LoadCommand.class,
             PeersCommand.class,
+            CostsCommand.class,
             JobsCommand.class,
             RecoveryCommand.class,
             UpkeepCommand.class,

@@ -47,6 +47,9 @@ class BenchMainTest {
         assertThat(run("redis", "--only", "pipeline-set", "--rounds", "0")).isEqualTo(2);
         assertThat(run("redis", "--baseline", "no-such-build")).isEqualTo(2);
         assertThat(run("peers", "--with", "mysql")).isEqualTo(2);
+        assertThat(run("peers", "--native", "--only", "lock")).isEqualTo(2);
+        assertThat(run("costs", "--only", "lock")).isEqualTo(2);
+        assertThat(run("costs", "--build", "no-such-build")).isEqualTo(2);
         assertThat(run("jobs", "--faults", "0")).isEqualTo(2);
         assertThat(printed.toString()).contains("--keys must be at least 1.", "no-such-build does not.");
     }

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import io.quorate.cli.command.Output;
@@ -8,6 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -41,6 +45,21 @@ abstract class ClusterCommand implements Callable<Integer> {
 
     ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** Returns the launcher of the build that an option names. */
+    Path launcher(String option, Path build) {
+        Path launcher = build.toAbsolutePath().resolve("bin/quorate");
+        if (!Files.isExecutable(launcher)) {
+            throw usageError(option + " must be a directory that contains bin/quorate, but " + build + " does not.");
+        }
+        return launcher;
+    }
+
+    void requireAmong(Set<PeersWorkload> available, List<PeersWorkload> only) {
+        if (!available.containsAll(only)) {
+            throw usageError("--only must name workloads from " + EnumSet.copyOf(available) + ".");
+        }
     }
 
     /** Creates a temporary directory, and rejects tmpfs. */

@@ -7,7 +7,6 @@ import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Reference;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.cli.ExitCode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +84,12 @@ public final class PeersCommand extends ClusterCommand {
             description = "An earlier build to compare with: a directory that contains bin/quorate. May be repeated.")
     private List<Path> baselines = new ArrayList<>();
 
+    @Option(
+            names = "--native",
+            description =
+                    "Compares the main workloads with Valkey only, and uses valkey-benchmark 9.1 or newer as the client.")
+    private boolean nativeClient;
+
     @Override
     public Integer call() {
         if (shortRun) {
@@ -97,38 +102,34 @@ public final class PeersCommand extends ClusterCommand {
         if (rounds < 1 || seconds < 1 || warmUp < 1 || elements < 1 || keys < 1) {
             throw usageError("--rounds, --seconds, --warm-up, --elements and --keys must be at least 1.");
         }
+        Set<PeersWorkload> available = nativeClient ? PeersWorkload.NATIVE : EnumSet.allOf(PeersWorkload.class);
+        requireAmong(available, only);
         PeersBenchmark.Plan plan = new PeersBenchmark.Plan(
-                baselines.stream().map(this::launcher).toList(),
+                baselines.stream()
+                        .map(baseline -> launcher("--baseline", baseline))
+                        .toList(),
                 references.isEmpty() && baselines.isEmpty() ? EnumSet.allOf(Reference.class) : Set.copyOf(references),
                 rounds,
                 Duration.ofSeconds(seconds),
                 Duration.ofSeconds(warmUp),
-                elements);
+                elements,
+                nativeClient);
         List<PeersReport.Sample> samples = new ArrayList<>();
         try (Workspace workspace = workspace(keys, VALUE_BYTES)) {
             PeersBenchmark benchmark = new PeersBenchmark(workspace, plan, this::progress, sample -> {
                 output.print(sample.text(), sample);
                 samples.add(sample);
             });
-            List<String> versions =
-                    benchmark.run(only.isEmpty() ? EnumSet.allOf(PeersWorkload.class) : EnumSet.copyOf(only));
+            List<String> versions = benchmark.run(EnumSet.copyOf(only.isEmpty() ? available : only));
             output.event("report", new PeersReport(description(workspace.directory(), versions), samples).text());
             return ExitCode.OK;
         }
     }
 
-    private Path launcher(Path baseline) {
-        Path launcher = baseline.toAbsolutePath().resolve("bin/quorate");
-        if (!Files.isExecutable(launcher)) {
-            throw usageError(
-                    "--baseline must be a directory that contains bin/quorate, but " + baseline + " does not.");
-        }
-        return launcher;
-    }
-
     private String description(Path directory, List<String> versions) {
-        return "Measured with `./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --elements %d`.\n\n- Machine: %s\n- %s"
+        return "Measured with `./quorate bench peers%s --rounds %d --seconds %d --warm-up %d --keys %d --elements %d`.\n\n- Machine: %s\n- %s"
                 .formatted(
+                        nativeClient ? " --native" : "",
                         rounds,
                         seconds,
                         warmUp,

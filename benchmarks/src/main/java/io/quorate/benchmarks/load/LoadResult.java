@@ -22,7 +22,7 @@ public record LoadResult(
         long unsent,
         Latency latency,
         String refusal) {
-    /** Latencies in microseconds. */
+    /** Latencies in microseconds; NaN if the client does not report one. */
     public record Latency(double p50, double p90, double p99, double p999, double max) {
         public static Latency of(Histogram nanos) {
             return new Latency(
@@ -32,6 +32,20 @@ public record LoadResult(
                     nanos.getValueAtPercentile(99.9) / 1_000.0,
                     nanos.getMaxValue() / 1_000.0);
         }
+    }
+
+    /** Returns this result with the latency of another run, and the errors of both. */
+    public LoadResult withLatencyOf(LoadResult other) {
+        return new LoadResult(
+                load,
+                seconds,
+                operations,
+                perSecond,
+                refused + other.refused,
+                missing,
+                unsent,
+                other.latency,
+                refusal.isEmpty() ? other.refusal : refusal);
     }
 
     public String text() {
@@ -50,6 +64,6 @@ public record LoadResult(
     }
 
     private static String millis(double micros) {
-        return "%.2f ms".formatted(micros / 1_000);
+        return Double.isNaN(micros) ? "unknown" : "%.2f ms".formatted(micros / 1_000);
     }
 }

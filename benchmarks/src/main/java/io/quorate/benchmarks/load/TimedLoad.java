@@ -97,7 +97,9 @@ final class TimedLoad implements Workload {
         }
         long now = System.nanoTime();
         advanceTo(now);
-        if (measuring && request.startNanos - measuredFromNanos >= 0) {
+        // When a closed loop ends, the last WAITAOF of each connection waits up to a second for an idle replica's
+        // report.
+        if (measuring && (!finished || isPaced()) && request.startNanos - measuredFromNanos >= 0) {
             latencies.recordValue(Math.clamp(now - request.startNanos, 1, MAX_LATENCY_NANOS));
         }
         if (measuring && !finished) {

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
@@ -40,12 +39,10 @@ public final class PeersBenchmark {
     private static final String NO_AOT_CACHE = "-XX:AOTMode=off";
 
     private static final Load WRITES = Load.parse("put:64");
-    private static final Load READS = Load.parse("get:64");
-    private static final Load PIPELINE = Load.parse("put:1x1000");
     private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
     private static final int WORKERS = 4;
-    private static final int LARGE_VALUE_BYTES = 100_000;
-    private static final int LARGE_KEYS = 1_000;
+    static final int LARGE_VALUE_BYTES = 100_000;
+    static final int LARGE_KEYS = 1_000;
     private static final int HOT_ACCOUNTS = 10;
     private static final int SMALL_ELEMENTS = 1_000;
 
@@ -59,6 +56,7 @@ public final class PeersBenchmark {
      * @param references those that may take part
      * @param warmUp how long each build runs each workload before the first round
      * @param elements the size of a large collection
+     * @param nativeClient whether to use {@link NativeClient}
      */
     public record Plan(
             List<Path> baselines,
@@ -66,7 +64,8 @@ public final class PeersBenchmark {
             int rounds,
             Duration measured,
             Duration warmUp,
-            int elements) {}
+            int elements,
+            boolean nativeClient) {}
 
     /**
      * A running store.
@@ -95,21 +94,25 @@ public final class PeersBenchmark {
 
     /** Runs the workloads, and returns a description of each store that took part. */
     public List<String> run(Collection<PeersWorkload> workloads) {
+        if (plan.nativeClient()) {
+            versions.add("Client: " + NativeClient.version()
+                    + ", except for `bullmq` and the latencies of `set` and `set-512`");
+        }
         QuorateStore cluster = start(PeersReport.THIS_BUILD, QuorateStore.script());
         versions.add("%s, %d workers in one process, JVM options `%s`"
-                .formatted(cluster.version(), cluster.workers(), jvmOptions(cluster)));
-        List<Target> builds = new ArrayList<>(startBaselines(jvmOptions(cluster)));
+                .formatted(cluster.version(), cluster.workers(), cluster.jvmOptions()));
+        List<Target> builds = new ArrayList<>(startBaselines(cluster.jvmOptions()));
         builds.addFirst(new Target(PeersReport.THIS_BUILD, cluster, cluster::generator, Wait.NOTHING, plan.elements()));
         Map<Reference, Target> running = new EnumMap<>(Reference.class);
         for (PeersWorkload workload : workloads) {
+            List<Reference> references = workload.references(plan.nativeClient());
             running.forEach((reference, target) -> {
-                if (!workload.references().contains(reference)
-                        && !target.store().equals(cluster)) {
+                if (!references.contains(reference) && !target.store().equals(cluster)) {
                     target.store().close();
                 }
             });
-            running.keySet().retainAll(workload.references());
-            workload.references().stream()
+            running.keySet().retainAll(references);
+            references.stream()
                     .filter(plan.references()::contains)
                     .forEach(reference -> running.computeIfAbsent(reference, _ -> start(reference, cluster)));
             compare(
@@ -159,26 +162,16 @@ public final class PeersBenchmark {
             ChildProcess version = workspace.start("version", List.of(launcher.toString(), "--version"));
             version.awaitSuccess(VERSION_TIMEOUT);
             QuorateStore cluster = start(title, launcher);
-            if (!jvmOptions(cluster).equals(jvmOptions)) {
+            if (!cluster.jvmOptions().equals(jvmOptions)) {
                 throw new IllegalStateException(
                         "%s uses the JVM options '%s', but this build uses '%s'. Edit the launcher so that they match."
-                                .formatted(launcher, jvmOptions(cluster), jvmOptions));
+                                .formatted(launcher, cluster.jvmOptions(), jvmOptions));
             }
             versions.add("%s: %s, with the same JVM options and warm-up"
                     .formatted(title, version.output().strip()));
             targets.add(new Target(title, cluster, cluster::generator, Wait.NOTHING, plan.elements()));
         }
         return targets;
-    }
-
-    /** Returns the tuning options of a cluster's JVM, without the path of the unused AOT cache. */
-    private static String jvmOptions(QuorateStore cluster) {
-        return cluster.processes().getFirst().info().arguments().stream()
-                .flatMap(Stream::of)
-                .filter(argument -> argument.startsWith("-X")
-                        && !argument.startsWith("-Xlog")
-                        && !argument.startsWith("-XX:AOTCache="))
-                .collect(Collectors.joining(" "));
     }
 
     /** Alternates between the stores, in reverse order in every second round, so that drift affects them equally. */
@@ -203,14 +196,42 @@ public final class PeersBenchmark {
 
     private PeersReport.Sample measure(PeersWorkload workload, Target target, int round, Timing timing) {
         ResourceUsage usage = new ResourceUsage(target.store().processes());
+        LoadResult result = plan.nativeClient() && workload != PeersWorkload.BULLMQ
+                ? runNatively(workload, target, round, timing, usage)
+                : runLoad(workload, target, timing, usage);
+        long memoryBytes = usage.memoryBytes();
+        usage.awaitIdle();
+        double cpuMicros = usage.micros() / (double) Math.max(1, result.operations());
+        return new PeersReport.Sample(workload, target.title(), round, result, cpuMicros, memoryBytes);
+    }
+
+    /** Round 0 is the warm-up. */
+    private LoadResult runNatively(
+            PeersWorkload workload, Target target, int round, Timing timing, ResourceUsage usage) {
+        NativeClient client = new NativeClient(workspace, target.store(), target.acknowledgement());
+        if (round == 0) {
+            if (workload == PeersWorkload.ZADD) {
+                client.fillSortedSet();
+            }
+            return client.measure(workload, timing.warmUp().plus(timing.measured()), usage);
+        }
+        LoadResult result = client.measure(workload, timing.measured(), usage);
+        if (workload != PeersWorkload.SET && workload != PeersWorkload.SET_512) {
+            return result;
+        }
+        // The native client does not time a WAITAOF, so the load generator times the durable writes of both stores.
+        LoadGenerator generator = target.store() instanceof QuorateStore cluster
+                ? cluster.viaFirstWorkers(1)
+                : target.store().generator();
+        return result.withLatencyOf(generator.run(workload.load(), timing, MeasurementListener.NONE));
+    }
+
+    private LoadResult runLoad(PeersWorkload workload, Target target, Timing timing, ResourceUsage usage) {
         LoadGenerator filled = target.filled().get();
-        LoadResult result = switch (workload) {
-            case SET -> runAndVerify(target, filled, WRITES, timing, usage);
-            case GET -> filled.run(READS, timing, usage);
-            case SET_512 -> runAndVerify(target, filled, Load.parse("put:512"), timing, usage);
-            case SET_64X16 -> runAndVerify(target, filled, Load.parse("put:64x16"), timing, usage);
-            case GET_64X16 -> filled.run(Load.parse("get:64x16"), timing, usage);
-            case SET_100KB -> runAndVerify(target, withLargeValues(filled), Load.parse("put:16"), timing, usage);
+        return switch (workload) {
+            case SET, SET_512, SET_64X16 -> runAndVerify(target, filled, workload.load(), timing, usage);
+            case GET, GET_64X16 -> filled.run(workload.load(), timing, usage);
+            case SET_100KB -> runAndVerify(target, withLargeValues(workspace, filled), workload.load(), timing, usage);
             case MGET, MSET ->
                 generator(target, RedisWrite.valueOf(workload.name()), 0).run(WRITES, timing, usage);
             case TRANSFER -> transfers(target).run(WRITES, timing, usage);
@@ -234,14 +255,11 @@ public final class PeersBenchmark {
                 fillForPops(target, timing, usage);
                 yield generator(target, RedisWrite.LPOP, 1).run(WRITES, timing, usage);
             }
-            case PIPELINE_SET -> runAndVerify(target, generator(target, RedisWrite.SET, 1), PIPELINE, timing, usage);
-            case PIPELINE_INCR -> generator(target, RedisWrite.INCR, 1).run(PIPELINE, timing, usage);
+            case PIPELINE_SET ->
+                runAndVerify(target, generator(target, RedisWrite.SET, 1), workload.load(), timing, usage);
+            case PIPELINE_INCR -> generator(target, RedisWrite.INCR, 1).run(workload.load(), timing, usage);
             case LIMITER -> generator(target, RedisWrite.LIMITER, 0).run(WRITES, timing, usage);
         };
-        long memoryBytes = usage.memoryBytes();
-        usage.awaitIdle();
-        double cpuMicros = usage.micros() / (double) Math.max(1, result.operations());
-        return new PeersReport.Sample(workload, target.title(), round, result, cpuMicros, memoryBytes);
     }
 
     private LoadGenerator transfers(Target target) {
@@ -253,7 +271,7 @@ public final class PeersBenchmark {
         return target.title().equals(Reference.SINGLE.title) ? filled : generator(target, RedisWrite.TRANSFER, 0);
     }
 
-    private LoadGenerator withLargeValues(LoadGenerator filled) {
+    static LoadGenerator withLargeValues(Workspace workspace, LoadGenerator filled) {
         Content large = new Content(LARGE_VALUE_BYTES, workspace.keys());
         return filled.withOwnKeys(_ -> new RedisCodec(large, Wait.NOTHING), LARGE_KEYS);
     }

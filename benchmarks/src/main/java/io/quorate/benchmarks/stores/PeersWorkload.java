@@ -9,8 +9,10 @@ import static io.quorate.benchmarks.stores.Reference.SINGLE;
 import static io.quorate.benchmarks.stores.Reference.SMALL;
 import static io.quorate.benchmarks.stores.Reference.STANDALONE;
 
+import io.quorate.benchmarks.load.Load;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The workloads of {@code bench peers}, in the order in which they run. The module's README describes each. */
 public enum PeersWorkload {
@@ -42,7 +44,28 @@ public enum PeersWorkload {
     /** Runs last, because its keys expire in the background. */
     LIMITER;
 
-    List<Reference> references() {
+    /** The workloads of {@code --native}. */
+    public static final Set<PeersWorkload> NATIVE =
+            Set.of(SET, GET, SET_512, SET_64X16, GET_64X16, BULLMQ, ZADD, SET_100KB);
+
+    /** The connections of a workload that the load generator runs. */
+    Load load() {
+        return Load.parse(
+                switch (this) {
+                    case GET -> "get:64";
+                    case SET_512 -> "put:512";
+                    case SET_64X16 -> "put:64x16";
+                    case GET_64X16 -> "get:64x16";
+                    case SET_100KB -> "put:16";
+                    case PIPELINE_SET, PIPELINE_INCR -> "put:1x1000";
+                    default -> "put:64";
+                });
+    }
+
+    List<Reference> references(boolean nativeClient) {
+        if (nativeClient) {
+            return List.of(this == SET || this == GET || this == SET_512 ? REPLICATED : ASYNCHRONOUS);
+        }
         return switch (this) {
             case SET, GET -> List.of(LEADER, HTTP, REPLICATED, ETCD);
             case SET_512 -> List.of(LEADER, REPLICATED);

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads the CPU time and memory of a process from {@code /proc}. */
+/** Reads the CPU time, memory and I/O of a process from {@code /proc}. */
 public final class ProcessStats {
     /** Linux reports times in hundredths of a second (USER_HZ), regardless of the kernel's tick rate. */
     private static final long MICROS_PER_TICK = 10_000;
@@ -37,9 +37,18 @@ public final class ProcessStats {
     }
 
     static long memoryBytes(String rollup) {
-        return rollup.lines()
-                .filter(line -> line.startsWith("Pss:"))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIBI)
+        return sum(rollup, "Pss") * KIBI;
+    }
+
+    /** Returns a counter of {@code /proc/PID/io}, or 0 if the process has exited. */
+    static long io(long pid, String counter) {
+        return sum(text(pid, "io"), counter);
+    }
+
+    private static long sum(String text, String name) {
+        return text.lines()
+                .filter(line -> line.startsWith(name + ":"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .sum();
     }
 

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A third-party server that must be installed.
+ * A third-party program that must be installed.
  *
  * @param title the product name
  * @param name the executable's name on the PATH
@@ -31,7 +31,7 @@ record Program(String title, String name, String debianPackage) {
                 .formatted(name, debianPackage)));
     }
 
-    private Optional<Path> found() {
+    Optional<Path> found() {
         String directories = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
         return Arrays.stream(directories.split(File.pathSeparator))
                 .map(directory -> Path.of(directory, name))
