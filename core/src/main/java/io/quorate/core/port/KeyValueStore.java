@@ -33,6 +33,9 @@ public interface KeyValueStore extends AutoCloseable {
         write(meta, KeyRanges.NONE, changes);
     }
 
+    /** Permits the formats of the cluster's feature level. Called after each flush, on any thread; must not block. */
+    default void featureLevel(int level) {}
+
     /** Returns once everything that was written before survives a crash. */
     void sync();
 

@@ -9,10 +9,12 @@ import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Space;
+import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.StoreSamples;
 import io.quorate.server.store.json.JsonStore;
+import io.quorate.server.store.rocksdb.Rocks;
 import io.quorate.server.store.rocksdb.RocksMemory;
 import io.quorate.server.store.rocksdb.RocksSettings;
 import io.quorate.server.store.rocksdb.RocksStore;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScrubberTest {
     private static final int KEYS = 12;
 
-    private static void write(JsonStore store, int partition) {
+    private static void write(KeyValueStore store, int partition) {
         List<StoredChange> changes = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
             Record record = Record.of(Value.json("v".repeat(100_000)), new Revision(1, 1), 0, Record.NEVER);
@@ -59,6 +61,28 @@ class ScrubberTest {
             assertThat(pauses).isGreaterThan(reading.bytes() / Scrubber.BYTES_PER_SECOND * 1_000);
             reading.close();
         }
+    }
+
+    @Test
+    void aScrubFindsAFlippedBitInABlobFile(@TempDir Path directory) throws Exception {
+        List<Integer> corrupted = new ArrayList<>();
+        try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
+                RocksStore store = RocksStore.open(directory.resolve("store"), memory)) {
+            Rocks.enableBlobs(store);
+            for (int partition = 0; partition < 3; partition++) {
+                write(store, partition);
+            }
+            store.sync();
+            Rocks.flipABit(Rocks.blobFiles(directory.resolve("store")).getFirst());
+
+            Scrubber reading =
+                    new Scrubber("w1", store, found -> corrupted.add(found.partition()), () -> new Now(0, 77));
+            while (reading.completedMillis() == 0) {
+                reading.step();
+            }
+            reading.close();
+        }
+        assertThat(corrupted).containsExactly(1);
     }
 
     @Test

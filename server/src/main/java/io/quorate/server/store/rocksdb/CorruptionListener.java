@@ -10,9 +10,15 @@ import org.rocksdb.RocksDB;
  */
 final class CorruptionListener extends AbstractEventListener {
     private volatile boolean corrupted;
+    private volatile Runnable afterCompaction = () -> {};
 
     CorruptionListener() {
         super(EnabledEventCallback.ON_COMPACTION_COMPLETED);
+    }
+
+    /** Sets an action for the compactions that find no corruption. It must not block. */
+    void afterCompaction(Runnable action) {
+        afterCompaction = action;
     }
 
     boolean foundCorruption() {
@@ -27,6 +33,8 @@ final class CorruptionListener extends AbstractEventListener {
     public void onCompactionCompleted(RocksDB db, CompactionJobInfo compaction) {
         if (RocksFailure.isCorruption(compaction.status())) {
             corrupted = true;
+        } else {
+            afterCompaction.run();
         }
     }
 }

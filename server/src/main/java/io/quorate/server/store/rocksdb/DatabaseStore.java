@@ -3,6 +3,7 @@ package io.quorate.server.store.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
@@ -71,7 +72,11 @@ final class DatabaseStore implements KeyValueStore {
     static DatabaseStore open(Path directory, RocksMemory memory, boolean corrupted) throws StoreOpenException {
         RocksDatabase database = RocksDatabase.open(directory, memory, corrupted);
         try (var _ = database.enter()) {
-            return new DatabaseStore(database, RocksReplicas.load(database));
+            RocksReplicas replicas = RocksReplicas.load(database);
+            if (database.aggregatedProperty("rocksdb.num-blob-files") > 0) {
+                database.blobs().enable();
+            }
+            return new DatabaseStore(database, replicas);
         } catch (StoreOpenException | RuntimeException e) {
             database.close();
             throw e;
@@ -298,6 +303,18 @@ final class DatabaseStore implements KeyValueStore {
     int generation(int partition) {
         ReplicaState state = replicas.state(partition);
         return state == null ? -1 : state.meta().generation();
+    }
+
+    /** Release 0.3.0 would read blob files, but would not collect their garbage. */
+    @Override
+    public void featureLevel(int level) {
+        if (level >= FeatureLevel.V0_4) {
+            database.blobs().enable();
+        }
+    }
+
+    boolean writesBlobs() {
+        return database.blobs().areWritten();
     }
 
     boolean isCorrupted() {

@@ -54,6 +54,7 @@ final class RocksDatabase implements AutoCloseable {
     private final Map<RocksFamily, ColumnFamilyHandle> handles = new EnumMap<>(RocksFamily.class);
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final CloseGuard guard;
+    private final RocksBlobs blobs;
 
     private RocksDatabase(Path directory, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families) {
         this.directory = directory;
@@ -64,6 +65,8 @@ final class RocksDatabase implements AutoCloseable {
             handles.put(family, inOrder.next());
         }
         this.guard = new CloseGuard("the store in " + directory);
+        this.blobs = new RocksBlobs(db, handle(RocksFamily.DATA), guard, options::hasCorruptFiles);
+        options.corruptionListener().afterCompaction(blobs::compacted);
     }
 
     /** @param corrupted whether files are known to be corrupt; disables compactions and paranoid checks */
@@ -100,6 +103,10 @@ final class RocksDatabase implements AutoCloseable {
                 }
             }
         }
+    }
+
+    RocksBlobs blobs() {
+        return blobs;
     }
 
     Path directory() {
@@ -185,25 +192,25 @@ final class RocksDatabase implements AutoCloseable {
 
     /**
      * Deletes an unreferenced key generation. If a replica owned it, the unreferenced marker must already be flushed.
-     * Whole files are deleted immediately unless a snapshot is open; compaction reclaims the rest.
+     * Whole files are deleted immediately unless a snapshot is open or there are blobs; compaction reclaims the rest.
      */
     void removeUnreferenced(int partition, int keyGeneration) {
         try (RocksBatch batch = batch(0)) {
             batch.deleteGeneration(partition, keyGeneration);
             batch.unmarkUnreferenced(partition, keyGeneration);
             batch.write();
-            if (snapshots.isEmpty()) {
-                byte[] from = DataKeys.begin(partition, keyGeneration);
-                byte[] end = DataKeys.end(partition, keyGeneration);
-                for (RocksFamily family : RocksFamily.GENERATIONS) {
+            byte[] from = DataKeys.begin(partition, keyGeneration);
+            byte[] end = DataKeys.end(partition, keyGeneration);
+            boolean hasSnapshots = !snapshots.isEmpty();
+            for (RocksFamily family : RocksFamily.GENERATIONS) {
+                if (family == RocksFamily.DATA) {
+                    blobs.reclaim(from, end, hasSnapshots);
+                } else if (!hasSnapshots) {
                     db.deleteFilesInRanges(handle(family), List.of(from, end), false);
                 }
-                int pages = DataKeys.generation(Space.PAGES, keyGeneration);
-                db.deleteFilesInRanges(
-                        handle(RocksFamily.DATA),
-                        List.of(DataKeys.begin(partition, pages), DataKeys.end(partition, pages)),
-                        false);
             }
+            int pages = DataKeys.generation(Space.PAGES, keyGeneration);
+            blobs.reclaim(DataKeys.begin(partition, pages), DataKeys.end(partition, pages), hasSnapshots);
         } catch (RocksDBException e) {
             throw failed("deleting files", e);
         }
@@ -221,7 +228,7 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** Estimates the size of a key range. */
+    /** Estimates the size of a key range. Its share of the blob files is taken to be its share of the tables. */
     long sizeBytes(RocksFamily family, byte[] from, byte[] end) {
         try (Slice first = new Slice(from);
                 Slice last = new Slice(end)) {
@@ -229,6 +236,7 @@ final class RocksDatabase implements AutoCloseable {
                             handle(family),
                             List.of(new Range(first, last)),
                             SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_BLOB_FILES,
                             SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
         }
     }
@@ -285,7 +293,9 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
+        guard.ifOpen(blobs::cancel);
         guard.close(() -> {
+            blobs.close();
             snapshots.forEach(this::release);
             handles.values().forEach(Closing::quietly);
             Closing.quietly(db);

@@ -27,6 +27,9 @@ final class RocksOptions implements AutoCloseable {
     private static final long BLOCK_BYTES = 8L << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
 
+    /** Applies once {@link RocksBlobs} is enabled. Smaller values stay in the tables, where the block cache serves them. */
+    private static final long MIN_BLOB_BYTES = 16L << 10;
+
     /** Faster than the default level of 3, because compaction limits the sustained write rate. */
     private static final int ZSTD_LEVEL = 1;
 
@@ -90,6 +93,9 @@ final class RocksOptions implements AutoCloseable {
             case UNUSED -> options(memory, DEFAULT_BUFFER_BYTES);
             case DATA, IDEMPOTENCY, EXPIRY ->
                 options(memory, RECORDS_BUFFER_BYTES)
+                        .setMinBlobSize(MIN_BLOB_BYTES)
+                        .setBlobFileSize(FILE_BYTES)
+                        .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
                         .setCompressionType(CompressionType.LZ4_COMPRESSION)
                         .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
                         .setBottommostCompressionOptions(track(new CompressionOptions())
@@ -116,6 +122,11 @@ final class RocksOptions implements AutoCloseable {
                 .setTargetFileSizeBase(FILE_BYTES)
                 .setDisableAutoCompactions(corrupted)
                 .setTableFormatConfig(table);
+    }
+
+    /** Whether corrupt files were known at the start, or have been found since. */
+    boolean hasCorruptFiles() {
+        return corrupted || corruptionListener.foundCorruption();
     }
 
     CorruptionListener corruptionListener() {

@@ -242,6 +242,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public void featureLevel(int level) {
+        stores().forEach(store -> store.featureLevel(level));
+    }
+
+    @Override
     public void sync() {
         stores().forEach(DatabaseStore::sync);
     }

@@ -195,7 +195,10 @@ final class StoreExecutor {
 
     private void measure(int partition) {
         long sizeBytes = store.sizeBytes(partition);
-        core.post(running -> running.measured(partition, sizeBytes));
+        core.post(running -> {
+            running.measured(partition, sizeBytes);
+            store.featureLevel(running.level());
+        });
     }
 
     private void readChunk(int partition, long transfer) {

@@ -18,7 +18,6 @@ import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreSamples;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,13 +91,7 @@ class RocksDamageTest {
                 .filter(file -> file.toString().endsWith(".sst"))
                 .max(Comparator.comparingLong(RocksDamageTest::size))
                 .orElseThrow();
-        try (RandomAccessFile file = new RandomAccessFile(largest.toFile(), "rw")) {
-            long middle = file.length() / 2;
-            file.seek(middle);
-            int changed = file.read() ^ 1;
-            file.seek(middle);
-            file.write(changed);
-        }
+        Rocks.flipABit(largest.toFile());
         store = RocksStore.open(directory, memory);
     }
 
