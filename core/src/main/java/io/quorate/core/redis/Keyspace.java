@@ -11,7 +11,6 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -54,11 +53,18 @@ public final class Keyspace {
     /** The heap memory of an opened collection, without its roots. */
     private static final int OPEN_HEAP_BYTES = 1_024;
 
-    private final Context context;
-    private final PartitionView partition;
-    private final PageOverlay collectionPages;
+    /** Up to this many used keys are searched one by one. */
+    private static final int MAX_UNINDEXED_KEYS = 4;
+
+    private static final PartitionView NO_PARTITION = _ -> Optional.empty();
+
+    private Context context;
+    private PartitionView partition;
+    private PageOverlay collectionPages;
     private final Budget budget;
-    private final Map<Bytes, UsedKey> usedKeys = new LinkedHashMap<>();
+    private final List<UsedKey> usedKeys = new ArrayList<>();
+    private final UsedKey firstKey = new UsedKey();
+    private @Nullable Map<Bytes, UsedKey> usedByKey;
     private final List<Publication> publications = new ArrayList<>();
 
     /** The stored keys that have been given a value; null until keys are listed. */
@@ -80,7 +86,42 @@ public final class Keyspace {
         this.budget = budget;
         this.context = context;
         this.partition = partition;
-        this.collectionPages = new PageOverlay(partition, budget);
+        this.collectionPages = new PageOverlay(this::storedPage, budget);
+    }
+
+    /** Creates a keyspace for one atomic command after another, each between {@link #begin} and {@link #end}. */
+    public Keyspace() {
+        this(new Context(0, 0, 0, KeyspaceEvents.NONE, RedisEnvironment.NONE), NO_PARTITION);
+    }
+
+    private Optional<Bytes> storedPage(Bytes pageKey) {
+        return partition.collectionPage(pageKey);
+    }
+
+    public void begin(Context newContext, PartitionView newPartition) {
+        if (!partition.equals(NO_PARTITION)) {
+            throw new IllegalStateException("the previous atomic command has not ended");
+        }
+        context = newContext;
+        partition = newPartition;
+    }
+
+    /** Forgets everything that the atomic command has read or changed. */
+    public void end() {
+        partition = NO_PARTITION;
+        collectionPages = collectionPages.isUnused() ? collectionPages : new PageOverlay(this::storedPage, budget);
+        budget.reset();
+        usedKeys.clear();
+        usedByKey = null;
+        publications.clear();
+        writtenKeys = null;
+        cleared = KeyRanges.NONE;
+        listedPages = 0;
+        listedKeys = 0;
+        droppedIds.clear();
+        hasRevealedRevision = false;
+        changedBytes = 0;
+        touchedBytes = 0;
     }
 
     public Context context() {
@@ -102,8 +143,12 @@ public final class Keyspace {
 
     /** Returns the stored value of a string, which is only the root of a large one; see {@link StoredString}. */
     public Optional<Value> value(Bytes key) throws CommandException {
-        Optional<Value> value = stored(key);
-        if (value.isPresent() && !isString(value.get())) {
+        return Optional.ofNullable(valueOrNull(key));
+    }
+
+    public @Nullable Value valueOrNull(Bytes key) throws CommandException {
+        Value value = touch(key);
+        if (value != null && !isString(value)) {
             throw Errors.wrongType();
         }
         return value;
@@ -213,9 +258,13 @@ public final class Keyspace {
 
     /** Returns a value of any type. That of a collection must not be stored under another key; see {@link #valueFor}. */
     public Optional<Value> stored(Bytes key) {
+        return Optional.ofNullable(touch(key));
+    }
+
+    private @Nullable Value touch(Bytes key) {
         Value value = current(key).value;
         touchedBytes += value == null ? 0 : value.bytes().length();
-        return Optional.ofNullable(value);
+        return value;
     }
 
     public boolean exists(Bytes key) {
@@ -269,7 +318,7 @@ public final class Keyspace {
         }
         budget.charge(keys.size());
         keys.removeIf(key -> {
-            UsedKey used = usedKeys.get(key);
+            UsedKey used = find(key);
             return used != null && used.isChanged && used.value == null;
         });
         listedKeys += keys.size();
@@ -284,7 +333,7 @@ public final class Keyspace {
 
     private NavigableSet<Bytes> writtenKeys() {
         if (writtenKeys == null) {
-            writtenKeys = usedKeys.values().stream()
+            writtenKeys = usedKeys.stream()
                     .filter(used -> used.isChanged && used.value != null)
                     .map(UsedKey::storedKey)
                     .collect(Collectors.toCollection(TreeSet::new));
@@ -349,13 +398,17 @@ public final class Keyspace {
 
     /** Publishes a message when the atomic command commits; returns the number of subscriptions that it will reach. */
     public long publish(Bytes channel, Bytes message, boolean isShard) {
-        add(new Publication(channel, message, isShard, Optional.empty()));
+        add(new Publication(channel.compact(), message.compact(), isShard, Optional.empty()));
         return context.environment().subscribers(channel, isShard);
     }
 
     /** Publishes a keyspace notification, if its type is enabled. */
     public void notifyKeyspaceEvent(char type, String event, Bytes key) {
-        context.events().messages(type, event, context.database(), key).forEach(this::add);
+        if (context.events().has(type)) {
+            context.events()
+                    .messages(type, event, context.database(), key.compact())
+                    .forEach(this::add);
+        }
     }
 
     /**
@@ -370,7 +423,7 @@ public final class Keyspace {
         }
         int others = publications.size();
         long bytes = 0;
-        for (UsedKey used : usedKeys.values()) {
+        for (UsedKey used : usedKeys) {
             if (used.isChanged()
                     && !used.existed
                     && (budget.isShort() ? bytes <= Budget.MAX_READ_BYTES : budget.charge(0))) {
@@ -390,26 +443,32 @@ public final class Keyspace {
      *     partition has no pages
      */
     public void releasePages(Function<Bytes, Optional<Value>> replaced) {
-        Set<Bytes> owned = new LinkedHashSet<>();
-        for (UsedKey used : usedKeys.values()) {
+
+        for (int index = 0; index < usedKeys.size(); index++) {
+            UsedKey used = usedKeys.get(index);
             if (used.isChanged() && budget.charge(0)) {
                 Bytes id = used.replacedId;
                 if (id == null) {
                     Optional<Value> before = replaced.apply(used.storedKey);
-                    before.ifPresent(value -> budget.countRead(value.bytes().length(), null));
+                    budget.countRead(before.isEmpty() ? 0 : before.get().bytes().length(), null);
                     id = before.map(StoredCollection::idOf).orElse(Bytes.EMPTY);
                 }
                 if (!id.isEmpty()) {
                     budget.retain(UsedKey.HEAP_BYTES);
                     droppedIds.add(id);
                 }
-                if (used.value != null && used.changesCollection()) {
+            }
+        }
+        if (!droppedIds.isEmpty() || collectionPages.changes() > 0) {
+            Set<Bytes> owned = new LinkedHashSet<>();
+            for (UsedKey used : usedKeys) {
+                if (used.isChanged && used.value != null && used.changesCollection()) {
                     owned.add(StoredCollection.idOf(used.value));
                 }
             }
+            droppedIds.removeIf(owned::contains);
+            collectionPages.retain(owned);
         }
-        droppedIds.removeIf(owned::contains);
-        collectionPages.retain(owned);
     }
 
     /** The IDs of the pages that the atomic command drops; see {@link #releasePages}. */
@@ -429,13 +488,13 @@ public final class Keyspace {
     }
 
     /** The keys that the atomic command has used, in the order of first use. */
-    public Collection<UsedKey> usedKeys() {
-        return usedKeys.values();
+    public List<UsedKey> usedKeys() {
+        return usedKeys;
     }
 
     /** Whether the atomic command does more than delete keys and publish messages. */
     public boolean storesValues() {
-        return usedKeys.values().stream().anyMatch(used -> used.isChanged && used.value != null);
+        return usedKeys.stream().anyMatch(used -> used.isChanged && used.value != null);
     }
 
     public List<Publication> publications() {
@@ -469,13 +528,37 @@ public final class Keyspace {
         return used.isChanged ? used : read(used);
     }
 
+    private @Nullable UsedKey find(Bytes storedKey) {
+        if (usedByKey != null) {
+            return usedByKey.get(storedKey);
+        }
+        for (int index = 0; index < usedKeys.size(); index++) {
+            if (usedKeys.get(index).storedKey.equals(storedKey)) {
+                return usedKeys.get(index);
+            }
+        }
+        return null;
+    }
+
+    private void remember(UsedKey used) {
+        usedKeys.add(used);
+        if (usedByKey != null) {
+            usedByKey.put(used.storedKey, used);
+        } else if (usedKeys.size() > MAX_UNINDEXED_KEYS) {
+            usedByKey = new LinkedHashMap<>();
+            for (UsedKey each : usedKeys) {
+                usedByKey.put(each.storedKey, each);
+            }
+        }
+    }
+
     private UsedKey use(Bytes storedKey) {
-        UsedKey used = usedKeys.get(storedKey);
+        UsedKey used = find(storedKey);
         if (used == null) {
-            used = new UsedKey(storedKey);
+            used = (usedKeys.isEmpty() && budget.isShort() ? firstKey : new UsedKey()).reset(storedKey);
             // A command may go on to its last argument, but a stopped long request must not grow.
             if (budget.isShort() || budget.retain(UsedKey.HEAP_BYTES + (long) storedKey.length())) {
-                usedKeys.put(storedKey, used);
+                remember(used);
             }
         }
         if (budget.isShort() && usedKeys.size() > Budget.MAX_KEYS) {

@@ -19,7 +19,6 @@ import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
-import io.quorate.core.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ final class KeyTableTest {
     private static final Lookup ABSENT = Lookup.Absent.ABSENT;
     private static final Lookup UNKNOWN = Lookup.NotInMemory.NOT_IN_MEMORY;
 
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
+    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new TableMemory());
 
     private void apply(Change... changes) {
         table.apply(changing(table.applied().index() + 1, changes));
@@ -66,7 +65,8 @@ final class KeyTableTest {
         apply(shared, put("b", large), put("c", large), put("d", "small"));
         apply(put("b", "small"), delete("c"), put("d", large + "d"));
 
-        assertThat(((Lookup.Found) lookup("a")).record()).isSameAs(shared.record());
+        assertThat(((Lookup.Found) lookup("a")).record().value().bytes())
+                .isSameAs(shared.record().value().bytes());
         assertThat(lookup("b")).isEqualTo(found("small"));
         assertThat(lookup("c")).isEqualTo(ABSENT);
         assertThat(table.unflushedBytes()).isGreaterThan(2L * large.length());
@@ -107,6 +107,7 @@ final class KeyTableTest {
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(ABSENT);
         assertThat(table.lookup(Space.SYSTEM, key("a"))).isEqualTo(UNKNOWN);
+        table.evictFlushed();
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
     }
@@ -128,6 +129,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(found("1"));
         table.flushed(frozen);
         assertThat(table.evictOldest()).isPositive();
+        assertThat(table.evictOldest()).as("the read cache").isPositive();
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
         assertThat(table.bytes()).isZero();
     }
