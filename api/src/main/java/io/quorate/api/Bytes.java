@@ -176,11 +176,7 @@ public final class Bytes implements Comparable<Bytes> {
     @Override
     public int hashCode() {
         if (hash == 0) {
-            int sum = 1;
-            for (int position = start; position < start + size; position++) {
-                sum = 31 * sum + array[position];
-            }
-            hash = sum;
+            hash = Long.hashCode(hash(0));
         }
         return hash;
     }

@@ -218,6 +218,11 @@ public final class ByteReader {
         writer.raw(input, start, position);
     }
 
+    void reset(Bytes other) {
+        input = other;
+        position = 0;
+    }
+
     void rewind(int earlier) {
         position = earlier;
     }

@@ -37,15 +37,19 @@ public final class PlainChanges {
         this.left = count;
     }
 
-    /** The entry must be {@linkplain Entry#plain plain}. */
-    public static PlainChanges of(Entry entry) {
-        ByteReader reader = new ByteReader(EntryCodecV1.encode(entry));
+    public PlainChanges() {
+        this(new ByteReader(Bytes.EMPTY), 0);
+    }
+
+    /** Moves before the first change of a {@linkplain Entry#plain plain} entry. */
+    public PlainChanges open(Entry entry) {
+        reader.reset(EntryCodecV1.encode(entry));
         for (int field = 0; field < HEADER_FIELDS; field++) {
             reader.varint();
         }
         int count = reader.nonNegativeInt();
-        return new PlainChanges(
-                reader, count - (EntryCodecV1.readOffset(reader, count).isNone() ? 0 : 1));
+        left = count - (EntryCodecV1.readOffset(reader, count).isNone() ? 0 : 1);
+        return this;
     }
 
     public boolean hasNext() {

@@ -17,7 +17,9 @@ class RedisBatchMergerTest {
     private static final RedisBatchMerger.Kind WRITES = new RedisBatchMerger.Kind(0, true, Caller.ANONYMOUS);
 
     private final List<Runnable> flushes = new ArrayList<>();
-    private final RedisBatchMerger merger = new RedisBatchMerger(flushes::add);
+    private final List<Runnable> timers = new ArrayList<>();
+    private final RedisBatchMerger merger =
+            new RedisBatchMerger((millis, step) -> (millis == 0 ? flushes : timers).add(step));
     private final List<String> sent = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
 
@@ -40,7 +42,7 @@ class RedisBatchMergerTest {
         add(0, "f", null);
         add(0, "g", null);
         add(0, "h", WRITES);
-        assertThat(flush()).containsExactly("ah", "b", "c", "d", "e", "f", "g");
+        assertThat(flush()).containsExactlyInAnyOrder("ah", "b", "c", "d", "e", "f", "g");
     }
 
     @Test
@@ -70,6 +72,42 @@ class RedisBatchMergerTest {
         merger.distribute(first, new RedisOutcome.Unknown());
         assertThat(ended).hasSize(2);
         assertThat(flush()).containsExactly("ab");
+    }
+
+    @Test
+    void whileManyBatchesAreInFlightOnlyTheirLikeWaitForAReply() {
+        Letters first = becomeBusy();
+        add(0, "b", WRITES);
+        add(0, "r", new RedisBatchMerger.Kind(0, false, Caller.ANONYMOUS));
+        add(0, "s", null);
+        assertThat(flush()).containsExactly("r", "s");
+        add(0, "c", WRITES);
+        merger.distribute(first, done(1));
+        assertThat(flush()).containsExactly("r", "s", "bc");
+    }
+
+    @Test
+    void enoughCommandsDoNotWait() {
+        becomeBusy();
+        add(0, "b".repeat(RedisBatchMerger.HELD_PER_SENT * RedisBatchMerger.BUSY_BATCHES), WRITES);
+        assertThat(flush()).hasSize(1);
+    }
+
+    @Test
+    void stuckBatchesDelayOthersOnlyOnce() {
+        becomeBusy();
+        add(0, "b", WRITES);
+        timers.removeFirst().run();
+        add(0, "c", WRITES);
+        assertThat(flush()).containsExactly("b", "c");
+    }
+
+    private Letters becomeBusy() {
+        List<Letters> parts = IntStream.range(0, RedisBatchMerger.BUSY_BATCHES)
+                .mapToObj(partition -> add(partition, "a", WRITES))
+                .toList();
+        flush().clear();
+        return parts.getFirst();
     }
 
     private Letters add(int partition, String letters, RedisBatchMerger.@Nullable Kind kind) {

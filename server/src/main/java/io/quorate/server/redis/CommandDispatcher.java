@@ -177,8 +177,8 @@ final class CommandDispatcher {
                         callback -> task.run(cluster, client.ackTracker(), callback));
             }
             case Prepared.Authentication(int protocol, var work) -> {
-                Pipeline.PendingCommand command = pipeline.add(spec, null, bytes);
-                command.replyIn(protocol);
+                PendingCommand command = pipeline.add(spec, null, bytes);
+                command.version = protocol;
                 pipeline.runAlone(command, work::accept);
             }
             case Prepared.Deferred(var work) ->
@@ -202,7 +202,7 @@ final class CommandDispatcher {
     }
 
     private void send(Call call, CommandSpec<?> spec, Arguments arguments, int bytes) {
-        Pipeline.PendingCommand command = pipeline.add(spec, arguments, bytes);
+        PendingCommand command = pipeline.add(spec, arguments, bytes);
         boolean blocks = spec.flags().contains(CommandSpec.BLOCKING)
                 && BlockingCommand.of(arguments).isPresent();
         if (deliveries.covers(client.database(), spec.name())) {
@@ -222,12 +222,12 @@ final class CommandDispatcher {
         }
     }
 
-    private void block(Pipeline.PendingCommand command, Call call, UnaryOperator<Reply> track) {
+    private void block(PendingCommand command, Call call, UnaryOperator<Reply> track) {
         pipeline.runAlone(
                 command,
                 callback -> client.blocking()
                         .start(done -> pipeline.queues().block(call, done), (reply, waitedNanos) -> {
-                            command.waited(waitedNanos);
+                            command.startNanos += waitedNanos;
                             callback.accept(track.apply(reply));
                         }));
     }
@@ -250,11 +250,11 @@ final class CommandDispatcher {
         }
     }
 
-    private void start(Pipeline.PendingCommand command, Pipeline.Work work, boolean isExclusive) {
+    private void start(PendingCommand command, Pipeline.Work work, boolean isExclusive) {
         if (isExclusive) {
             pipeline.runAlone(command, work);
         } else {
-            work.start(command);
+            work.start(Pipeline.once(command));
         }
     }
 

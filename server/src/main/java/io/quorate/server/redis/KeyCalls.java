@@ -156,7 +156,7 @@ final class KeyCalls {
             lastMode = new Call.Mode(database, client.caller(), kind, List.of(), false, Call.NEVER_CANCELLED);
         }
         Bytes key = database > 0 ? Databases.prefix(database) : arguments.at(spec.firstKey());
-        return new Call(cluster.requirePartitioning().of(key), lastMode, arguments);
+        return queues.newCall(cluster.requirePartitioning().of(key), lastMode, arguments);
     }
 
     /** Returns the kind of a call with one more command. */
@@ -192,7 +192,7 @@ final class KeyCalls {
             throw new CommandException(
                     "ERR the scripts of a transaction have at most " + RedisLimits.MAX_QUEUED_BYTES + " bytes");
         }
-        return new Call(
+        return queues.newCall(
                 partitions.iterator().next(),
                 new Call.Mode(client.database(), client.caller(), kind, scripts, partitions.size() > 1, isCancelled),
                 atomicCommand);
@@ -297,7 +297,7 @@ final class KeyCalls {
     private void sendNext(Iterator<Part> unsent, Call.Kind kind, ReplyAggregator aggregator) {
         if (unsent.hasNext()) {
             Part part = unsent.next();
-            Call call = new Call(
+            Call call = queues.newCall(
                     part.partition,
                     new Call.Mode(client.database(), client.caller(), kind, List.of(), false, aggregator::hasFailed),
                     new Arguments(part.args));

@@ -8,11 +8,15 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientState;
+import io.quorate.server.redis.execution.Call;
 import io.quorate.server.redis.execution.PartitionQueues;
 import io.quorate.server.redis.execution.RedisLimits;
+import io.quorate.server.redis.execution.Spares;
 import io.quorate.server.redis.pubsub.Subscriptions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,47 +40,10 @@ final class Pipeline {
         void write(Reply reply, int version, long memoryBytes);
     }
 
-    /** A command's place among the replies. It takes the reply, and reports it to the metrics and the slow log. */
-    final class PendingCommand implements Consumer<Reply> {
-        private final @Nullable CommandSpec<?> spec;
-        private final short database = (short) client.database();
-        private final int bytes;
-        private byte version = (byte) client.protocol();
-        private long startNanos = client.registry().nanos();
-
-        /** Null if the slow log ignores the command. */
-        private final @Nullable Arguments arguments;
-
-        private @Nullable Reply reply;
-        private long replyBytes;
-
-        private PendingCommand(@Nullable CommandSpec<?> spec, @Nullable Arguments arguments, int bytes) {
-            this.spec = spec;
-            this.arguments = arguments;
-            this.bytes = bytes;
-        }
-
-        void replyIn(int protocol) {
-            version = (byte) protocol;
-        }
-
-        /** Leaves the time for which the command was blocked out of the metrics. */
-        void waited(long nanos) {
-            startNanos += nanos;
-        }
-
-        @Override
-        public void accept(Reply given) {
-            long nanos = client.registry().nanos() - startNanos;
-            meter.record(
-                    (spec == null ? CommandFamily.OTHER : spec.family()).label(), CommandMeter.outcome(given), nanos);
-            if (spec != null && arguments != null) {
-                client.registry().slowLog().record(client, database, spec, arguments, nanos);
-            }
-            long size = Reply.memoryBytes(given);
-            reply = size > maxReplyBytes ? REPLY_TOO_LARGE : given;
-            replyBytes = size > maxReplyBytes ? 0 : size;
-            heldBytes += replyBytes;
+    /** What the pipelines of a worker share. */
+    record Shared(RedisBatchMerger merger, CommandMeter meter, Spares<PendingCommand> commands, Spares<Call> calls) {
+        Shared(RedisBatchMerger.Scheduler scheduler, CommandMeter meter) {
+            this(new RedisBatchMerger(scheduler), meter, new Spares<>(PendingCommand::new), new Spares<>(Call::new));
         }
     }
 
@@ -85,7 +52,7 @@ final class Pipeline {
     private final ClientMemory.Account memory;
     private final BooleanSupplier canStart;
     private final ClientState client;
-    private final CommandMeter meter;
+    private final Shared shared;
     private final Output out;
     private final PartitionQueues queues;
     private final Deque<PendingCommand> pending = new ArrayDeque<>();
@@ -105,22 +72,22 @@ final class Pipeline {
      * @param canStart false while the client is not reading its replies
      * @param out receives the replies in order
      */
-    Pipeline(
-            RedisLimits limits,
-            ClientState client,
-            RedisBatchMerger merger,
-            CommandMeter meter,
-            BooleanSupplier canStart,
-            Output out) {
+    Pipeline(RedisLimits limits, ClientState client, Shared shared, BooleanSupplier canStart, Output out) {
         this.client = client;
-        this.meter = meter;
+        this.shared = shared;
         this.limits = limits;
         this.maxReplyBytes = client.settings().memory().maxReplyBytes();
         this.memory = client.memory();
         this.canStart = canStart;
         this.out = out;
         this.queues = new PartitionQueues(
-                client.cluster(), merger, client.ackTracker(), memory, limits.runningCommands(), this::advance);
+                client.cluster(),
+                shared.merger(),
+                shared.calls(),
+                client.ackTracker(),
+                memory,
+                limits.runningCommands(),
+                this::advance);
     }
 
     /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
@@ -160,12 +127,16 @@ final class Pipeline {
         emit();
     }
 
-    /**
-     * @param spec null for an unknown command
-     * @param arguments null to keep the command out of the slow log
-     */
+    /** See {@link PendingCommand} for the parameters. */
     PendingCommand add(@Nullable CommandSpec<?> spec, @Nullable Arguments arguments, int bytes) {
-        PendingCommand command = new PendingCommand(spec, arguments, bytes);
+        PendingCommand command = shared.commands().take();
+        command.pipeline = this;
+        command.spec = spec;
+        command.arguments = arguments;
+        command.database = client.database();
+        command.bytes = bytes;
+        command.version = client.protocol();
+        command.startNanos = client.registry().nanos();
         pending.addLast(command);
         waitingBytes += bytes;
         return command;
@@ -208,6 +179,8 @@ final class Pipeline {
             if (!first.reply.equals(Subscriptions.CONFIRMED)) {
                 out.write(first.reply, first.version, first.replyBytes);
             }
+            first.reply = null;
+            shared.commands().release(first);
         }
     }
 
@@ -218,11 +191,34 @@ final class Pipeline {
             return false;
         }
         exclusiveWork = null;
-        work.start(reply -> {
-            command.accept(reply);
-            advance();
-        });
+        work.start(once(command).andThen(_ -> advance()));
         return true;
+    }
+
+    /** Takes a reply, and reports it to the metrics and the slow log. */
+    void done(PendingCommand command, Reply reply) {
+        long nanos = client.registry().nanos() - command.startNanos;
+        CommandSpec<?> spec = command.spec;
+        shared.meter()
+                .record(
+                        (spec == null ? CommandFamily.OTHER : spec.family()).label(),
+                        CommandMeter.outcome(reply),
+                        nanos);
+        if (spec != null && command.arguments != null) {
+            client.registry().slowLog().record(client, command.database, spec, command.arguments, nanos);
+        }
+        long bytes = Reply.memoryBytes(reply);
+        command.pipeline = null;
+        command.arguments = null;
+        command.reply = bytes > maxReplyBytes ? REPLY_TOO_LARGE : reply;
+        command.replyBytes = bytes > maxReplyBytes ? 0 : bytes;
+        heldBytes += command.replyBytes;
+    }
+
+    /** Returns a callback for {@link Work}. A second reply must not reach the client for whom the command was reused. */
+    static Consumer<Reply> once(PendingCommand command) {
+        AtomicReference<@Nullable PendingCommand> waiting = new AtomicReference<>(command);
+        return reply -> Optional.ofNullable(waiting.getAndSet(null)).ifPresent(first -> first.accept(reply));
     }
 
     /** Returns what the client will get for a reply. */

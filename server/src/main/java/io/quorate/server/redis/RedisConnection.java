@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.Reply;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.ClientState;
@@ -69,9 +68,8 @@ final class RedisConnection implements ClientMemory.Holder {
             ScanPositions positions,
 
             CommandPermits permits,
-            CommandMeter meter,
             Redelivery redelivery,
-            RedisBatchMerger merger,
+            Pipeline.Shared pipelines,
             ByteBuffer input) {}
 
     private final Shared shared;
@@ -120,8 +118,7 @@ final class RedisConnection implements ClientMemory.Holder {
         this.pipeline = new Pipeline(
                 shared.limits(),
                 client,
-                shared.merger(),
-                shared.meter(),
+                shared.pipelines(),
                 this::canStart,
                 (reply, version, bytes) -> writeReply(reply, version, bytes, 1));
         this.deliveries = new Deliveries(shared.redelivery());

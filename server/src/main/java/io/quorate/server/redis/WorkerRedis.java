@@ -5,7 +5,6 @@ import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.Loops;
 import io.quorate.core.port.ClientMemory;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.delivery.DeliveryTracker;
 import io.quorate.server.redis.command.ClientCommands;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -89,9 +88,8 @@ public final class WorkerRedis {
                         System::nanoTime, Loops.number(settings.shared().peers().self())),
                 new ScanPositions(System::nanoTime, positions),
                 new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run()), delays),
-                meter,
                 new Redelivery(service, settings),
-                new RedisBatchMerger(step -> context.runOnContext(_ -> step.run())),
+                new Pipeline.Shared(this::schedule, meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
@@ -111,6 +109,14 @@ public final class WorkerRedis {
                     .onComplete(bound);
         });
         return bound.future();
+    }
+
+    private void schedule(long millis, Runnable step) {
+        if (millis == 0) {
+            context.runOnContext(_ -> step.run());
+        } else {
+            vertx.setTimer(millis, _ -> step.run());
+        }
     }
 
     private NetServerOptions options() {

@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ClientMemory;
-import io.quorate.core.redis.RedisBatchMerger;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
@@ -109,11 +108,10 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
                 client,
-                new RedisBatchMerger(Runnable::run),
-                (family, outcome, nanos) -> {
+                new Pipeline.Shared((_, step) -> step.run(), (family, outcome, nanos) -> {
                     metered.add(family + " " + outcome);
                     lastMeteredNanos = nanos;
-                },
+                }),
                 () -> true,
                 (reply, version, _) -> ReplyWriter.write(reply, version, out));
         dispatcher = new CommandDispatcher(client, pipeline, new Deliveries(new Redelivery(cluster, settings)));

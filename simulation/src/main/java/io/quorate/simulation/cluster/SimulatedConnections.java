@@ -14,27 +14,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /** Merges the Redis requests of a worker's clients, as its Redis server does. Lives as long as the worker's process. */
 final class SimulatedConnections {
     private final WorkerCore core;
-    private final Supplier<Now> clock;
+    private final SimulatedWorker worker;
     private final BiConsumer<Long, ClientReply> clients;
     private final List<Runnable> flushes = new ArrayList<>();
-    private final RedisBatchMerger merger = new RedisBatchMerger(flushes::add);
+    private final RedisBatchMerger merger = new RedisBatchMerger(this::schedule);
 
     /** A batch has the ID of its first part, which its outcome always ends. So no ID is used twice. */
     private final Map<Long, Request> sent = new HashMap<>();
 
-    SimulatedConnections(WorkerCore core, Supplier<Now> clock, BiConsumer<Long, ClientReply> clients) {
+    SimulatedConnections(WorkerCore core, SimulatedWorker worker, BiConsumer<Long, ClientReply> clients) {
         this.core = core;
-        this.clock = clock;
+        this.worker = worker;
         this.clients = clients;
     }
 
     void request(long id, ClientRequest request, long timeoutNanos) {
-        long deadlineNanos = clock.get().monotonicNanos() + timeoutNanos;
+        long deadlineNanos = worker.now().monotonicNanos() + timeoutNanos;
         if (request instanceof ClientRequest.Redis(RedisBatch batch)
                 && !batch.spansPartitions()
                 && batch.scripts().isEmpty()
@@ -45,7 +44,15 @@ final class SimulatedConnections {
                     batch.atomicCommands().size(),
                     new RedisBatchMerger.Kind(batch.database(), batch.writes(), Caller.ANONYMOUS));
         } else {
-            core.request(id, request, deadlineNanos, clock.get());
+            core.request(id, request, deadlineNanos, worker.now());
+        }
+    }
+
+    private void schedule(long millis, Runnable step) {
+        if (millis == 0) {
+            flushes.add(step);
+        } else {
+            worker.whileAlive(millis * Now.NANOS_PER_MILLI, () -> worker.submit(_ -> step.run()));
         }
     }
 
@@ -95,8 +102,8 @@ final class SimulatedConnections {
             core.request(
                     id,
                     new ClientRequest.Redis(own.with(batch)),
-                    clock.get().monotonicNanos() + timeoutNanos,
-                    clock.get());
+                    worker.now().monotonicNanos() + timeoutNanos,
+                    worker.now());
         }
 
         @Override

@@ -124,7 +124,7 @@ final class ArenaHashTable {
         }
     }
 
-    /** Returns a handle for each key, in the order of the keys. The array is shared, and valid until the next {@link #put}. */
+    /** Returns a handle for each key, in the order of the keys. They are valid until the next {@link #put}. */
     long[] sorted() {
         long[] handles = sorted;
         if (handles == null) {
@@ -136,7 +136,6 @@ final class ArenaHashTable {
                 }
             }
             sort(handles, new long[size / 2 + 1], 0, size);
-            sorted = handles;
         }
         return handles;
     }
@@ -144,6 +143,7 @@ final class ArenaHashTable {
     /** Visits the keys from {@code from} on in ascending order, while the visitor returns true. */
     void forEachFrom(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
         long[] handles = sorted();
+        sorted = handles;
         int low = 0;
         for (int high = handles.length; low < high; ) {
             int middle = (low + high) >>> 1;

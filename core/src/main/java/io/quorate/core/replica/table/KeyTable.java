@@ -171,7 +171,7 @@ public final class KeyTable {
     }
 
     private void applyPlain(Entry entry) {
-        for (PlainChanges change = PlainChanges.of(entry); change.hasNext(); ) {
+        for (PlainChanges change = memory.cursor.open(entry); change.hasNext(); ) {
             Invariants.check(change.next(), "a plain entry has another change");
             Bytes key = change.key();
             int bytes = EntrySizes.OBJECT_BYTES + change.dataBytes();

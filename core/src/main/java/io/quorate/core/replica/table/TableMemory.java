@@ -1,6 +1,7 @@
 package io.quorate.core.replica.table;
 
 import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.PlainChanges;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -21,6 +22,8 @@ public final class TableMemory {
 
     /** A scratch buffer for encoding. */
     final ByteWriter writer = new ByteWriter();
+
+    final PlainChanges cursor = new PlainChanges();
 
     private final Set<ReadCache> caches = new LinkedHashSet<>();
     private long maxCachedBytes = INITIAL_CACHE_BYTES;

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An atomic command on its way to a partition's leader. */
+/** An atomic command on its way to a partition's leader. It is reused after its reply. */
 public final class Call {
     public enum Kind {
         READ,
@@ -45,9 +45,11 @@ public final class Call {
 
     public static final BooleanSupplier NEVER_CANCELLED = () -> false;
 
-    final int partition;
-    final Mode mode;
-    private final AtomicCommand atomicCommand;
+    private static final Mode UNUSED = new Mode(0, Caller.ANONYMOUS, Kind.READ, List.of(), false, NEVER_CANCELLED);
+
+    int partition;
+    Mode mode = UNUSED;
+    private AtomicCommand atomicCommand = AtomicCommand.Multi.EMPTY;
 
     /** The position among all calls of the connection. {@link PartitionQueues} sets this field and the next two. */
     long number;
@@ -60,10 +62,16 @@ public final class Call {
 
     private @Nullable List<Bytes> sortedKeys;
 
-    public Call(int partition, Mode mode, AtomicCommand atomicCommand) {
-        this.partition = partition;
-        this.mode = mode;
-        this.atomicCommand = atomicCommand;
+    Call set(int newPartition, Mode newMode, AtomicCommand command) {
+        partition = newPartition;
+        mode = newMode;
+        atomicCommand = command;
+        sortedKeys = null;
+        return this;
+    }
+
+    Call clear() {
+        return set(0, UNUSED, AtomicCommand.Multi.EMPTY);
     }
 
     AtomicCommand atomicCommand() {

@@ -30,7 +30,7 @@ public final class Deliveries {
         }
 
         public Call wrap(Call pop) {
-            return new Call(pop.partition, pop.mode, tracker.wrap(number, (Arguments) pop.atomicCommand()));
+            return pop.set(pop.partition, pop.mode, tracker.wrap(number, (Arguments) pop.atomicCommand()));
         }
 
         /** Returns the reply. */

@@ -41,6 +41,7 @@ public final class PartitionQueues {
 
     private final Cluster cluster;
     private final RedisBatchMerger merger;
+    private final Spares<Call> spareCalls;
     private final AckTracker ackTracker;
     private final ClientMemory.Account memory;
     private final int maxInFlight;
@@ -69,6 +70,7 @@ public final class PartitionQueues {
     public PartitionQueues(
             Cluster cluster,
             RedisBatchMerger merger,
+            Spares<Call> spareCalls,
             AckTracker ackTracker,
             ClientMemory.Account memory,
             int maxInFlight,
@@ -76,6 +78,7 @@ public final class PartitionQueues {
         this.memory = memory;
         this.cluster = cluster;
         this.merger = merger;
+        this.spareCalls = spareCalls;
         this.ackTracker = ackTracker;
         this.maxInFlight = maxInFlight;
         this.onReplies = onReplies;
@@ -84,6 +87,11 @@ public final class PartitionQueues {
     /** The memory that is set aside for the replies to reads that run again. */
     public long reservedBytes() {
         return reservedBytes;
+    }
+
+    /** Returns a call that can be sent once. */
+    public Call newCall(int partition, Call.Mode mode, AtomicCommand atomicCommand) {
+        return spareCalls.take().set(partition, mode, atomicCommand);
     }
 
     public void add(Call call, Consumer<Reply> callback) {
@@ -363,7 +371,7 @@ public final class PartitionQueues {
                 }
             }
             while (!calls.isEmpty() && calls.getFirst().callback == null) {
-                calls.removeFirst();
+                spareCalls.release(calls.removeFirst().clear());
             }
             scripts = List.of();
             if (head != null) {
