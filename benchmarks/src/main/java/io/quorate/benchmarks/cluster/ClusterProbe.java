@@ -3,6 +3,9 @@ package io.quorate.benchmarks.cluster;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.Http;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,6 +28,28 @@ final class ClusterProbe implements AutoCloseable {
     /** Returns the current status, which is empty if the controller does not respond. */
     ClusterStatus status() {
         return new ClusterStatus(get("/workers"), get("/partitions"));
+    }
+
+    /**
+     * Starts an operation, and polls once a second until it is done. The command line's JVM or more frequent polls would
+     * take more CPU from the clients than the operation does.
+     */
+    void perform(String target, Map<String, Object> request, Duration timeout, BooleanSupplier done) {
+        Optional<String> json = Optional.of(JsonMapper.shared().writeValueAsString(request));
+        Http.Reply reply = http.send(controller, new Http.Request("POST", target, json), REQUEST_TIMEOUT);
+        if (!(reply instanceof Http.Reply.Response response && response.isSuccess())) {
+            throw new IllegalStateException("POST " + target + " failed: " + reply);
+        }
+        for (long polls = 0; !done.getAsBoolean(); polls++) {
+            if (polls == timeout.toSeconds() || !Pause.millis(1_000)) {
+                throw new IllegalStateException("%s has not finished after %d s.".formatted(target, polls));
+            }
+        }
+    }
+
+    /** Whether the backup has a restore point, which needs a full backup of every partition. */
+    boolean isBackedUp() {
+        return get("/admin/backup").path("backup").hasNonNull("newest");
     }
 
     private JsonNode get(String target) {

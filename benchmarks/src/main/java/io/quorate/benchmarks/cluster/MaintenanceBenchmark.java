@@ -11,6 +11,7 @@ import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Measures backup, drain and restore on a cluster of four workers. */
@@ -52,16 +53,21 @@ public final class MaintenanceBenchmark {
                 benchmark.measureTask(
                         which + " backup",
                         RereplicationBenchmark.mebibytes(workspace),
-                        () -> cluster.run(TIMEOUT, "backup", "start", target(workspace) + "-" + which));
+                        () -> probe.perform(
+                                "/admin/backup",
+                                Map.of("target", target(workspace) + "-" + which),
+                                TIMEOUT,
+                                probe::isBackedUp));
                 cluster.run(TIMEOUT, "backup", "stop");
             }
-            benchmark.measureTask("drain", RereplicationBenchmark.copiedMebibytes(workspace, before, DRAINED), () -> {
-                cluster.run(TIMEOUT, "drain", DRAINED);
-                probe.await(
-                        "drained",
-                        TIMEOUT,
-                        now -> now.worker(DRAINED).orElseThrow().replicas() == 0);
-            });
+            benchmark.measureTask(
+                    "drain",
+                    RereplicationBenchmark.copiedMebibytes(workspace, before, DRAINED),
+                    () -> probe.perform(
+                            "/admin/drain",
+                            Map.of("workers", List.of(DRAINED)),
+                            TIMEOUT,
+                            () -> probe.status().worker(DRAINED).orElseThrow().replicas() == 0));
             benchmark.clients.verify("Quorate");
             return benchmark.summaryRows;
         }
