@@ -217,7 +217,7 @@ public final class Archive {
     /**
      * Stores a snapshot as a full backup.
      *
-     * @param throttle called with the size of each chunk; it may block, or throw to abort the backup
+     * @param throttle called with the size of each part; it may block, or throw to abort the backup
      */
     public FullBackup writeFullBackup(
             int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer throttle) {
@@ -226,13 +226,14 @@ public final class Archive {
         int parts = 0;
         long bytes = 0;
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (ByteWriter part = nextPart(source, throttle); part.size() > 0; part = nextPart(source, throttle)) {
+            for (byte[] part = nextPart(source); part.length > 0; part = nextPart(source)) {
                 String partName = FullBackup.part(name, parts++);
-                byte[] content = part.toArray();
+                byte[] content = part;
                 writing.add(CompletableFuture.supplyAsync(() -> write(partName, content), writers));
                 bytes += writing.size() < MAX_CONCURRENT_PARTS
                         ? 0
                         : writing.removeFirst().join();
+                throttle.accept(content.length);
             }
             bytes += writing.stream().mapToLong(CompletableFuture::join).sum();
         } catch (RuntimeException failure) {
@@ -248,18 +249,21 @@ public final class Archive {
                 name, bytes, parts, partition, position, logTimeMillis, ClockOffset.NONE, System.currentTimeMillis());
     }
 
-    /** Returns an empty part at the end of the snapshot. */
-    private static ByteWriter nextPart(SnapshotSource source, IntConsumer throttle) {
-        ByteWriter part = new ByteWriter();
-        while (part.size() < PART_BYTES) {
+    /** Returns an empty part at the end of the snapshot. It never pauses, so that its buffers are not promoted. */
+    private static byte[] nextPart(SnapshotSource source) {
+        List<Bytes> chunks = new ArrayList<>();
+        int size = 0;
+        while (size < PART_BYTES) {
             Optional<Bytes> chunk = source.next(CHUNK_BYTES);
             if (chunk.isEmpty()) {
                 break;
             }
-            part.bytes(chunk.get(), BackupFormatV1.MAX_BYTES);
-            throttle.accept(chunk.get().length());
+            chunks.add(chunk.get());
+            size += Long.BYTES + chunk.get().length();
         }
-        return part;
+        ByteWriter part = new ByteWriter(size, BackupFormatV1.MAX_BYTES);
+        chunks.forEach(chunk -> part.bytes(chunk, BackupFormatV1.MAX_BYTES));
+        return part.toArray();
     }
 
     static String newName(String directory) {
