@@ -224,7 +224,7 @@ public final class Replicator implements LeaderComponent {
             progress.probeFrom(progress.next);
             context.wakeBy(context.nanos());
         } else {
-            sender.acknowledged(reply.sequence());
+            sender.acknowledged(reply.sequence(), term.members());
         }
     }
 
@@ -279,6 +279,9 @@ public final class Replicator implements LeaderComponent {
                 continue;
             }
             abortIfUnresponsive(progress);
+            if (progress.snapshot != null) {
+                progress.snapshot.tick();
+            }
             boolean awaitsAck = progress.match < last
                     || progress.mode != Progress.Mode.REPLICATE
                     || progress.applied < replica.commitIndex();

@@ -2,15 +2,37 @@ package io.quorate.core.replica.catchup;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a leader's applied state to one peer, one chunk at a time. Each chunk is resent until it is acknowledged. */
+/**
+ * Sends a leader's applied state to one peer, one chunk at a time. Each chunk is resent until it is acknowledged.
+ *
+ * <p>A transfer that only moves a replica pauses after each chunk, so that it leaves the CPU to clients. The pause is a
+ * multiple of the time that the chunk took, which grows with the load of both workers.
+ */
 public final class SnapshotSender {
+    /** Flushing and compacting a chunk later costs several times as much as transferring it. */
+    private static final int PAUSE_FACTOR = 32;
+
+    /** Limits the pauses to a second per megabyte. */
+    private static final long MAX_PAUSE_NANOS_PER_BYTE = 1_000;
+
+    /** A member that has been silent for longer has failed, or the partition has no clients. */
+    private static final long RECENT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
+
+    /** The controller cancels a move whose percentage does not change for a minute, so pauses end well before. */
+    private static final long MAX_NANOS_PER_PERCENT = 15_000 * Now.NANOS_PER_MILLI;
+
+    /** Pauses end when new entries fill this fraction (1/n) of the pin, whose overflow would abort the transfer. */
+    private static final int PIN_DIVISOR = 8;
+
     private final Replica replica;
     private final WorkerContext context;
     private final Progress progress;
@@ -21,11 +43,16 @@ public final class SnapshotSender {
     private final int idempotencyRecords;
     private final boolean forced;
     private Replication.@Nullable SnapshotChunk current;
-    /** Whether the next chunk is being read. Guards against duplicate acknowledgements. */
+    /** Whether the next chunk is being read, or will be after a pause. Guards against duplicate acknowledgements. */
     private boolean reading;
 
+    /** When the read of the latest chunk began, or will begin if the transfer is paused. */
+    private long readNanos;
+
+    private boolean paused;
     private long sentBytes;
     private long totalBytes;
+    private long percentChangedNanos;
 
     SnapshotSender(Replica replica, WorkerContext context, Progress progress, boolean forced) {
         this.replica = replica;
@@ -57,6 +84,7 @@ public final class SnapshotSender {
     }
 
     void open() {
+        readNanos = context.nanos();
         replica.flush();
         replica.store().submit(new Effect.OpenSnapshot(replica.partition, transfer));
     }
@@ -64,8 +92,16 @@ public final class SnapshotSender {
     void chunkRead(Bytes chunk, boolean last, long estimatedBytes) {
         reading = false;
         int sequence = current == null ? 0 : current.sequence() + 1;
-        totalBytes = estimatedBytes;
+        int percent = percent();
         sentBytes += chunk.length();
+        totalBytes = Math.max(totalBytes, estimatedBytes);
+        if (sentBytes > totalBytes) {
+            // Compression and blob files can make the estimate far too low.
+            totalBytes = last ? sentBytes : 2 * sentBytes;
+        }
+        if (sequence == 0 || percent != percent()) {
+            percentChangedNanos = context.nanos();
+        }
         current = new Replication.SnapshotChunk(
                 replica.partition,
                 replica.term(),
@@ -83,16 +119,47 @@ public final class SnapshotSender {
     }
 
     void resend() {
-        if (current != null) {
+        if (current != null && !paused) {
             progress.sent(context.nanos());
             context.emit(new Effect.SendRequest(progress.member.worker(), current));
         }
     }
 
     /** Reads the next chunk once the current one is acknowledged. */
-    void acknowledged(int sequence) {
+    void acknowledged(int sequence, List<Progress> members) {
         if (current != null && sequence == current.sequence() && !current.last() && !reading) {
             reading = true;
+            paused = true;
+            long pauseNanos = Math.min(
+                    PAUSE_FACTOR * (context.nanos() - readNanos),
+                    MAX_PAUSE_NANOS_PER_BYTE * current.data().length());
+            readNanos = context.nanos() + (mayPause(members) ? pauseNanos : 0);
+            tick();
+        }
+    }
+
+    /** A repair never pauses, because that would prolong the time in which a second failure loses data. */
+    private boolean mayPause(List<Progress> members) {
+        Retention.Pin pin = progress.pin;
+        return progress.learner
+                && pin != null
+                && replica.log().bytesAfter(pin.after()) < pin.bytes() / PIN_DIVISOR
+                && context.nanos() - percentChangedNanos < MAX_NANOS_PER_PERCENT
+                && !members.isEmpty()
+                && members.stream()
+                        .allMatch(member -> member.match >= 0
+                                && !member.diskReplaced
+                                && member.nanosSinceReply(context.nanos()) < RECENT_NANOS);
+    }
+
+    /** Ends a pause that is over. */
+    void tick() {
+        if (paused && readNanos > context.nanos()) {
+            context.wakeBy(readNanos);
+        } else if (paused) {
+            paused = false;
+            readNanos = context.nanos();
+            progress.sent(context.nanos());
             replica.store().submit(new Effect.ReadChunk(replica.partition, transfer));
         }
     }

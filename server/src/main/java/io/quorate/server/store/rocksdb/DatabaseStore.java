@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +48,20 @@ final class DatabaseStore implements KeyValueStore {
     private static final int MAX_SINGLY_DELETED_PAGES = 1_024;
     private static final int MAX_COMPACTED_RANGES = 4;
 
+    /**
+     * Each installed snapshot flushes a file, however small, and every fourth would make RocksDB rewrite a whole level.
+     * While snapshots arrive, a compaction therefore waits for this many more files, or for their total size.
+     */
+    private static final int SNAPSHOT_FILES = 12;
+
     private final RocksDatabase database;
     private final RocksReplicas replicas;
     private final RocksExpiries expiries;
 
     /** The {@link DataKeys} that have been cleared since the last sync. */
     private final AtomicReference<KeyRanges> uncompacted = new AtomicReference<>(KeyRanges.NONE);
+
+    private final AtomicBoolean stagedSinceSync = new AtomicBoolean();
 
     private DatabaseStore(RocksDatabase database, RocksReplicas replicas) {
         this.database = database;
@@ -179,6 +188,7 @@ final class DatabaseStore implements KeyValueStore {
     public void sync() {
         try (var _ = database.enter()) {
             KeyRanges cleared = uncompacted.getAndSet(KeyRanges.NONE);
+            database.deferCompaction(stagedSinceSync.getAndSet(false) ? SNAPSHOT_FILES : 0);
             replicas.flush();
             cleared.ranges()
                     .forEach(range -> database.compact(
@@ -288,6 +298,8 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public SnapshotSink stageSnapshot(int partition) {
         try (var _ = database.enter()) {
+            stagedSinceSync.set(true);
+            database.deferCompaction(SNAPSHOT_FILES);
             return new RocksSnapshotSink(database, replicas, partition);
         }
     }

@@ -55,6 +55,7 @@ final class RocksDatabase implements AutoCloseable {
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final CloseGuard guard;
     private final RocksBlobs blobs;
+    private int extraFiles;
 
     private RocksDatabase(Path directory, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families) {
         this.directory = directory;
@@ -266,6 +267,18 @@ final class RocksDatabase implements AutoCloseable {
     /** Whether a read or a compaction has found corrupt files. */
     boolean isCorrupted() {
         return options.corruptionListener().foundCorruption();
+    }
+
+    /** Lets this many more flushed files of data accumulate before a compaction. Best effort, like {@link #compact}. */
+    synchronized void deferCompaction(int files) {
+        try {
+            if (files != extraFiles) {
+                db.setOptions(handle(RocksFamily.DATA), RocksOptions.level0(files));
+                extraFiles = files;
+            }
+        } catch (RocksDBException e) {
+            LOG.warn("Cannot change when {} is compacted; the next checkpoint retries: {}", directory, e.getMessage());
+        }
     }
 
     /** RocksDB would retry a compaction of corrupt files indefinitely. */

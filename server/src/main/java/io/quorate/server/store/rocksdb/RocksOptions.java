@@ -15,6 +15,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
 
@@ -35,6 +36,12 @@ final class RocksOptions implements AutoCloseable {
 
     /** A file that is synced only at its end holds up the log's writes for as long as the disk needs for all of it. */
     private static final long BYTES_PER_SYNC = 512L << 10;
+
+    /** RocksDB's defaults for the numbers of files in level 0 that start a compaction, slow writes down and stop them. */
+    private static final int COMPACTION_FILES = 4;
+
+    private static final int SLOWDOWN_FILES = 20;
+    private static final int STOP_FILES = 36;
 
     private static final int OPEN_FILES = 256;
     private static final long INFO_LOG_BYTES = 1L << 20;
@@ -131,6 +138,15 @@ final class RocksOptions implements AutoCloseable {
 
     CorruptionListener corruptionListener() {
         return corruptionListener;
+    }
+
+    /** Returns the options that allow this many more files in level 0 than usual. */
+    static MutableColumnFamilyOptions level0(int extraFiles) {
+        return MutableColumnFamilyOptions.builder()
+                .setLevel0FileNumCompactionTrigger(COMPACTION_FILES + extraFiles)
+                .setLevel0SlowdownWritesTrigger(SLOWDOWN_FILES + extraFiles)
+                .setLevel0StopWritesTrigger(STOP_FILES + extraFiles)
+                .build();
     }
 
     DBOptions database() {

@@ -98,6 +98,25 @@ class DatabaseStoreTest {
         assertThat(store.property("rocksdb.total-sst-files-size")).isLessThan(100_000);
     }
 
+    @Test
+    void compactionWaitsWhileSnapshotsArrive() {
+        byte[] text = new byte[50_000];
+        new Random(1).nextBytes(text);
+        for (int partition = 1; partition <= 8; partition++) {
+            store.write(
+                    meta(0, 0, partition),
+                    List.of(put("k", record(partition, HexFormat.of().formatHex(text)))));
+            install(store, meta(partition, 1, 1), Map.of(key("a"), record(1, "v")));
+        }
+        store.sync();
+        Rocks.awaitQuiet(store);
+        assertThat(store.property("rocksdb.live-sst-files-size")).isGreaterThan(600_000);
+
+        store.sync();
+        Rocks.awaitQuiet(store);
+        assertThat(store.property("rocksdb.live-sst-files-size")).isLessThan(200_000);
+    }
+
     /** Counts the keys in all record column families, owned or not, after a crash and restart. */
     private int keysOnDisk(String copy) throws Exception {
         Rocks.awaitQuiet(store);
