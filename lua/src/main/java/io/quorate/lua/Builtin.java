@@ -26,26 +26,39 @@ final class Builtin {
         return address;
     }
 
-    /** The arguments of one call. They are counted from 1, and converted and checked as Lua's C functions do. */
+    /** The arguments of one call. They are counted from 1, and converted and checked as Lua's C functions do.
+     * They stay in the caller's registers, and its next call reuses this object, so a function must not keep it. */
     static final class Call {
 
         final Machine machine;
         final Meter meter;
-        private final Object[] values;
+        private Object[] values = NONE;
+        private int first;
+        private int count;
 
-        Call(Machine machine, Object[] values) {
+        Call(Machine machine) {
             this.machine = machine;
             this.meter = machine.meter;
-            this.values = values;
+        }
+
+        Call with(Object[] arguments) {
+            return with(arguments, 0, arguments.length);
+        }
+
+        Call with(Object[] registers, int firstRegister, int arguments) {
+            values = registers;
+            first = firstRegister;
+            count = arguments;
+            return this;
         }
 
         int count() {
-            return values.length;
+            return count;
         }
 
         /** Returns an argument, or nil if it is missing. */
         Object at(int position) {
-            return position <= values.length ? values[position - 1] : NIL;
+            return position <= count ? values[first + position - 1] : NIL;
         }
 
         boolean has(int position) {
@@ -53,11 +66,11 @@ final class Builtin {
         }
 
         Object[] from(int position) {
-            return position > values.length ? NONE : Arrays.copyOfRange(values, position - 1, values.length);
+            return position > count ? NONE : Arrays.copyOfRange(values, first + position - 1, first + count);
         }
 
         Object any(int position) {
-            check(position <= values.length, position, "value expected");
+            check(position <= count, position, "value expected");
             return at(position);
         }
 

@@ -16,20 +16,23 @@ final class Frame {
     /** The operand that stands for no register, so that an error names no variable. */
     static final int NO_REGISTER = Lua.BITRK;
 
+    /** A closure keeps all registers in memory, but is charged only for those of its enclosing function. */
+    private static final int MAX_REUSED_REGISTERS = 32;
+
     private static final Upvalue[] NO_UPVALUES = {};
 
     /** Whether this call has replaced that of its caller. */
-    final boolean isTailCall;
+    boolean isTailCall;
 
     /** The built-in functions that are running above this frame. */
     int builtins;
 
-    private final Bytecode bytecode;
     private final Meter meter;
-    private final Upvalue[] upvalues;
-    private final Object[] registers;
-    private final Object[] constants;
-    private final Object[] extraArguments;
+    private Bytecode bytecode;
+    private Upvalue[] upvalues = NO_UPVALUES;
+    private Object[] registers = NONE;
+    private Object[] constants = NONE;
+    private Object[] extraArguments = NONE;
 
     /** The captured registers. They need not be closed on return, because no other call reuses them. */
     private @Nullable Upvalue[] captured = NO_UPVALUES;
@@ -42,20 +45,28 @@ final class Frame {
     /** The next instruction. */
     private int pc;
 
-    Frame(Closure closure, Object[] arguments, boolean isTailCall, Meter meter) {
+    Frame(Closure closure, Meter meter) {
         this.bytecode = closure.bytecode;
-        this.upvalues = closure.upvalues;
-        this.constants = bytecode.constants;
-        this.isTailCall = isTailCall;
         this.meter = meter;
+    }
+
+    /** Starts a call. It reuses the registers of the previous one, unless a closure has captured any. */
+    void enter(Closure closure, Builtin.Call arguments, boolean replacesCaller) {
+        bytecode = closure.bytecode;
+        upvalues = closure.upvalues;
+        constants = bytecode.constants;
+        isTailCall = replacesCaller;
+        pc = 0;
         meter.charge(4 + bytecode.registers / 4);
-        registers = new Object[bytecode.registers];
-        int passed = Math.min(arguments.length, bytecode.parameters);
-        System.arraycopy(arguments, 0, registers, 0, passed);
-        Arrays.fill(registers, passed, registers.length, NIL);
-        extraArguments = bytecode.isVariadic && arguments.length > passed
-                ? Arrays.copyOfRange(arguments, passed, arguments.length)
-                : NONE;
+        if (captured.length > 0 || registers.length < bytecode.registers || registers.length > MAX_REUSED_REGISTERS) {
+            registers = new Object[bytecode.registers];
+            captured = NO_UPVALUES;
+        }
+        for (int index = 0; index < bytecode.parameters; index++) {
+            registers[index] = arguments.at(index + 1);
+        }
+        Arrays.fill(registers, bytecode.parameters, bytecode.registers, NIL);
+        extraArguments = bytecode.isVariadic ? arguments.from(bytecode.parameters + 1) : NONE;
     }
 
     int line() {
@@ -153,6 +164,15 @@ final class Frame {
             System.arraycopy(openValues, 0, values, fixed, open);
         }
         return values;
+    }
+
+    /** Like {@link #values}, but without a copy unless there are open values. */
+    Builtin.Call arguments(Builtin.Call call, int first, int count) {
+        if (count < 0) {
+            return call.with(values(first, count));
+        }
+        meter.charge(1 + count / 2);
+        return call.with(registers, first, count);
     }
 
     /** Stores the result of the current instruction, which is a call. */
@@ -263,8 +283,8 @@ final class Frame {
     private Upvalue capture(int register) {
         if (captured.length == 0) {
             // The registers can now outlive the call.
-            meter.allocate(16L * registers.length);
-            captured = new Upvalue[registers.length];
+            meter.allocate(16L * bytecode.registers);
+            captured = new Upvalue[bytecode.registers];
         }
         Upvalue upvalue = captured[register];
         if (upvalue == null) {

@@ -35,19 +35,19 @@ final class Globals {
 
     private Globals() {}
 
-    static Table create(List<Bytes> keys, List<Bytes> arguments, Meter meter) {
-        Table globals = TEMPLATE.copy(meter);
+    static Table create(List<Bytes> keys, List<Bytes> arguments, Machine machine) {
+        Table globals = TEMPLATE.copy(machine.meter);
         globals.put("_G", globals);
-        globals.put("KEYS", strings(keys, meter));
-        globals.put("ARGV", strings(arguments, meter));
+        globals.put("KEYS", strings(keys, machine));
+        globals.put("ARGV", strings(arguments, machine));
         return globals.freeze();
     }
 
-    private static Table strings(List<Bytes> argv, Meter meter) {
-        Table table = new Table(meter, argv.size(), 0);
+    private static Table strings(List<Bytes> argv, Machine machine) {
+        Table table = new Table(machine.meter, argv.size(), 0);
         for (int index = 0; index < argv.size(); index++) {
-            meter.allocateString(argv.get(index).length());
-            table.putItem(index + 1L, Values.fromBytes(argv.get(index)));
+            machine.meter.allocateString(argv.get(index).length());
+            table.putItem(index + 1L, machine.strings.fromBytes(argv.get(index)));
         }
         return table;
     }

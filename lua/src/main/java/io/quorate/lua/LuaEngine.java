@@ -14,7 +14,7 @@ import java.util.Optional;
  * <p>The {@link Compiler} turns a source into {@link Bytecode} with LuaJ's compiler. LuaJ's runtime is not used: its
  * numbers, tables and libraries differ from Redis's, it has global state, and its work cannot be counted. Each run of a
  * {@link Script} has a {@link Machine} of its own, which charges every instruction and allocation to a {@link Meter}. Runs
- * share only the immutable bytecode and the read-only {@link Globals}.
+ * share only the immutable bytecode, the read-only {@link Globals} and a cache of strings, which they cannot observe.
  */
 public final class LuaEngine implements ScriptEngine {
 
@@ -29,6 +29,7 @@ public final class LuaEngine implements ScriptEngine {
     /** Saves computing the SHA-1 for each EVAL. */
     private final Map<Bytes, Program> bySource = new HashMap<>();
 
+    private final Values.StringCache strings = new Values.StringCache();
     private long cachedBytes;
     private volatile int cachedScripts;
 
@@ -36,7 +37,7 @@ public final class LuaEngine implements ScriptEngine {
     public Program load(Bytes source) throws CommandException {
         Program program = bySource.get(source);
         if (program == null) {
-            program = Script.compile(source);
+            program = Script.compile(source, strings);
             bySource.put(source, program);
             cachedBytes += source.length();
         }

@@ -40,17 +40,23 @@ final class Machine {
     final ScriptEngine.Host host;
     final Operators operators;
 
-    /** Whether the script has called {@code redis.setresp(3)}. */
-    boolean isResp3;
+    final Values.StringCache strings;
+    final Replies replies;
 
     private final List<Frame> frames = new ArrayList<>();
+
+    /** The frames of calls that have returned. With the others, there are at most {@link #MAX_CALL_DEPTH}. */
+    private final List<Frame> spareFrames = new ArrayList<>();
+
     private int reentries;
     private long randomState;
 
-    Machine(ScriptEngine.Host host, Table stringMetatable) {
+    Machine(ScriptEngine.Host host, Table stringMetatable, Values.StringCache strings) {
         this.host = host;
         this.meter = new Meter(host.budget(), FIRST_ADDRESS);
         this.operators = new Operators(this, meter, stringMetatable);
+        this.strings = strings;
+        this.replies = new Replies(meter, strings);
         seedRandom(host.randomSeed());
     }
 
@@ -72,7 +78,7 @@ final class Machine {
                     "the script nested more than " + MAX_REENTRY_DEPTH + " protected calls, callbacks and metamethods");
         }
         meter.charge(BUILTIN_WORK + arguments.length / 2);
-        Object result = start(function, arguments, Frame.NO_REGISTER, false);
+        Object result = start(function, new Call(this).with(arguments), Frame.NO_REGISTER, false);
         if (result == Started.FRAME) {
             result = execute();
         }
@@ -106,6 +112,7 @@ final class Machine {
     /** Runs the top frame until it returns. */
     private Object execute() {
         int depth = frames.size();
+        Call call = new Call(this);
         while (true) {
             Frame frame = frame();
             int instruction = frame.advance(operators);
@@ -115,14 +122,17 @@ final class Machine {
             Object result;
             if (opcode == Lua.OP_RETURN) {
                 result = count == 1 ? frame.register(first) : frame.values(first, count);
-                frames.removeLast();
+                spareFrames.add(frames.removeLast());
                 if (frames.size() < depth) {
                     return result;
                 }
             } else {
                 int operand = opcode == Lua.OP_TFORCALL ? Frame.NO_REGISTER : first;
                 result = start(
-                        frame.register(first), frame.values(first + 1, count), operand, opcode == Lua.OP_TAILCALL);
+                        frame.register(first),
+                        frame.arguments(call, first + 1, count),
+                        operand,
+                        opcode == Lua.OP_TAILCALL);
             }
             if (result != Started.FRAME) {
                 frame().resume(result);
@@ -130,12 +140,12 @@ final class Machine {
         }
     }
 
-    private Object start(Object function, Object[] arguments, int operand, boolean isTailCall) {
+    private Object start(Object function, Call arguments, int operand, boolean isTailCall) {
         if (function instanceof Builtin builtin) {
             meter.charge(BUILTIN_WORK);
             Frame caller = frame();
             caller.builtins++;
-            Object result = builtin.body.apply(new Call(this, arguments));
+            Object result = builtin.body.apply(arguments);
             caller.builtins--;
             return result;
         }
@@ -146,14 +156,16 @@ final class Machine {
             if (frames.size() == MAX_CALL_DEPTH) {
                 throw meter.exceed("the script nested more than " + MAX_CALL_DEPTH + " calls");
             }
-            frames.add(new Frame(closure, arguments, isTailCall, meter));
+            Frame frame = spareFrames.isEmpty() ? new Frame(closure, meter) : spareFrames.removeLast();
+            frame.enter(closure, arguments, isTailCall);
+            frames.add(frame);
             return Started.FRAME;
         }
         Object handler = operators.metamethod(function, "__call");
         if (!Values.isFunction(handler)) {
             throw typeError("call", function, operand);
         }
-        return start(handler, Values.prepend(function, arguments), operand, isTailCall);
+        return start(handler, arguments.with(Values.prepend(function, arguments.from(1))), operand, isTailCall);
     }
 
     Frame frame() {

@@ -183,8 +183,11 @@ final class MessagePack {
         }
         Table table = new Table(call.meter);
         for (long index = 1; index <= entries; index++) {
-            Object key = isMap ? read() : (Object) (double) index;
-            call.machine.operators.setRaw(table, key, read());
+            if (isMap) {
+                call.machine.operators.setRaw(table, read(), read());
+            } else {
+                table.putItem(index, read());
+            }
         }
         depth--;
         return table;

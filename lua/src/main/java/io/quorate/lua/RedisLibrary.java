@@ -7,7 +7,7 @@ import io.quorate.core.redis.Reply;
 import io.quorate.lua.Builtin.Call;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class RedisLibrary {
         // This also ends the run if the command has exceeded the budget.
         call.meter.charge(COMMAND_WORK);
         call.meter.unwind(reply instanceof Reply.ErrorReply ? 1 : 0);
-        Object value = new Replies(call.machine).toValue(reply);
+        Object value = call.machine.replies.toValue(reply);
         if (raisesErrors && reply instanceof Reply.ErrorReply) {
             throw new LuaError(value);
         }
@@ -87,15 +87,15 @@ final class RedisLibrary {
     }
 
     private static List<Bytes> argv(Call call) {
-        List<Bytes> argv = new ArrayList<>(call.count());
+        Bytes[] argv = new Bytes[call.count()];
         for (int position = 1; position <= call.count(); position++) {
             String argument = call.at(position) instanceof Double number
                     ? Numbers.format(number, Numbers.EXACT_DIGITS, call.meter)
                     : call.string(position);
             call.meter.allocateString(argument.length());
-            argv.add(Values.toBytes(argument));
+            argv[position - 1] = call.machine.strings.toBytes(argument);
         }
-        return argv;
+        return Arrays.asList(argv);
     }
 
     private static Object isAllowed(Call call) {
@@ -173,7 +173,7 @@ final class RedisLibrary {
         if (version != 2 && version != 3) {
             throw error(call, "RESP version must be 2 or 3.");
         }
-        call.machine.isResp3 = version == 3;
+        call.machine.replies.isResp3 = version == 3;
         return NONE;
     }
 

@@ -19,11 +19,14 @@ final class Replies {
     private static final int VALUE_WORK = 8;
 
     private final Meter meter;
-    private final boolean isResp3;
+    private final Values.StringCache strings;
 
-    Replies(Machine machine) {
-        this.meter = machine.meter;
-        this.isResp3 = machine.isResp3;
+    /** Whether the script has called {@code redis.setresp(3)}. */
+    boolean isResp3;
+
+    Replies(Meter meter, Values.StringCache strings) {
+        this.meter = meter;
+        this.strings = strings;
     }
 
     Object toValue(Reply reply) {
@@ -32,7 +35,7 @@ final class Replies {
             case Reply.Int(long number) -> (double) number;
             case Reply.Bulk(Bytes bytes) -> {
                 meter.allocateString(bytes.length());
-                yield Values.fromBytes(bytes);
+                yield strings.fromBytes(bytes);
             }
             case Reply.Simple(String text) -> Table.of(meter, "ok", string(text));
             case Reply.ErrorReply(String text) -> Table.of(meter, "err", string(text));
@@ -64,7 +67,8 @@ final class Replies {
     }
 
     private Table array(List<Reply> items) {
-        Table table = new Table(meter);
+        // Appending leads to the same power of two, unless an item is nil, which only happens in RESP3.
+        Table table = new Table(meter, isResp3 || items.isEmpty() ? 0 : Integer.highestOneBit(2 * items.size() - 1), 0);
         for (int index = 0; index < items.size(); index++) {
             table.putItem(index + 1L, toValue(items.get(index)));
         }
@@ -91,7 +95,7 @@ final class Replies {
         meter.charge(VALUE_WORK);
         if (value instanceof String text) {
             meter.allocateString(text.length());
-            return new Reply.Bulk(Values.toBytes(text));
+            return new Reply.Bulk(strings.toBytes(text));
         }
         if (value instanceof Double number) {
             return new Reply.Int(Numbers.truncate(number));

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A compiled script. It is immutable, so any thread may run it. */
-record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) implements ScriptEngine.Program {
+/** A compiled script. Any thread may run it. */
+record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly, Values.StringCache strings)
+        implements ScriptEngine.Program {
 
     static final int MAX_SOURCE_BYTES = 256 << 10;
 
@@ -17,7 +18,7 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) i
     private static final Set<String> FLAGS =
             Set.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
-    static Script compile(Bytes source) throws CommandException {
+    static Script compile(Bytes source, Values.StringCache strings) throws CommandException {
         if (source.length() > MAX_SOURCE_BYTES) {
             throw CommandException.limit(
                     "ERR the script has more than " + MAX_SOURCE_BYTES + " bytes: pass data in ARGV instead");
@@ -30,7 +31,11 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) i
         boolean isReadOnly =
                 bodyStart > 0 && flags(text.substring(0, bodyStart)).contains("no-writes");
         return new Script(
-                Bytes.utf8(RedisLibrary.sha1(source)), source, Compiler.compile(text.substring(bodyStart)), isReadOnly);
+                Bytes.utf8(RedisLibrary.sha1(source)),
+                source,
+                Compiler.compile(text.substring(bodyStart)),
+                isReadOnly,
+                strings);
     }
 
     private static List<String> flags(String shebang) throws CommandException {
@@ -60,19 +65,19 @@ record Script(Bytes sha1, Bytes source, Bytecode bytecode, boolean isReadOnly) i
             host.forbidWrites();
         }
         try {
-            return run(new Machine(host, Globals.STRING_METATABLE), keys, arguments);
+            return run(new Machine(host, Globals.STRING_METATABLE, strings), keys, arguments);
         } catch (Meter.Exceeded _) {
             return host.budget().failure();
         }
     }
 
     private Reply run(Machine machine, List<Bytes> keys, List<Bytes> arguments) {
-        Object[] environment = {Globals.create(keys, arguments, machine.meter)};
+        Object[] environment = {Globals.create(keys, arguments, machine)};
         Closure main =
                 new Closure(bytecode, new Closure.Upvalue[] {new Closure.Upvalue(environment, 0)}, machine.meter);
         try {
             Object result = machine.evaluate(main);
-            return new Replies(machine).toReply(result);
+            return machine.replies.toReply(result);
         } catch (LuaError error) {
             return failure(error.value(), machine);
         }

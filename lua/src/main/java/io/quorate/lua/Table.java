@@ -339,12 +339,14 @@ final class Table {
     /** Resizes for one more key. The array gets the largest power of two that leaves it more than half full. */
     private void rehash(Object newKey) {
         charge(8 + array.length / 4 + keys.length);
-        int[] indexesByBits = new int[Integer.SIZE + 1];
+        // The last counter is for the keys that cannot be in an array which is half full.
+        int last = bits(array.length + keys.length + 1) + 1;
+        int[] indexesByBits = new int[last + 1];
         int entries = 1;
-        indexesByBits[bits(index(newKey))]++;
+        indexesByBits[Math.min(last, bits(index(newKey)))]++;
         for (int position = 0; position < array.length + keys.length; position++) {
             if (!isNil(valueAt(position))) {
-                indexesByBits[bits(indexAt(position))]++;
+                indexesByBits[Math.min(last, bits(indexAt(position)))]++;
                 entries++;
             }
         }

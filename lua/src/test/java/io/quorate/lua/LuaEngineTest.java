@@ -31,6 +31,25 @@ class LuaEngineTest {
     }
 
     @Test
+    void stringsWithTheSameHashCodeStayDistinct() {
+        assertThat(new FakeHost().eval("""
+                redis.call('SET', 'Aa', 'BB')
+                redis.call('SET', 'BB', 'Aa')
+                return redis.call('MGET', 'Aa', 'BB')
+                """)).isEqualTo("['BB' 'Aa']");
+    }
+
+    @Test
+    void aCallSeesNoRegistersOfAnEarlierCallAndChangesNoneThatWereCaptured() {
+        assertThat(new FakeHost().eval("""
+                local function keep(x) return function() return x end end
+                local function second(a, b) return b end
+                local one, two = keep(1), keep(2)
+                return {second(3, 4), second(5) or 0, one(), two()}
+                """)).isEqualTo("[4 0 1 2]");
+    }
+
+    @Test
     void aScriptThatDoesNotCompileIsNotCached() {
         assertThatThrownBy(() -> load("return +")).isInstanceOf(CommandException.class);
         assertThat(engine.find(Bytes.utf8(RedisLibrary.sha1(Bytes.utf8("return +")))))
