@@ -1,10 +1,9 @@
 package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Builds and parses the byte strings in pages. A varint is unsigned LEB128, and a string is preceded by its length. */
+/** Builds the byte strings in pages. A varint is unsigned LEB128, and a string is preceded by its length. */
 public final class BytePacker {
 
     private byte[] data;
@@ -19,7 +18,8 @@ public final class BytePacker {
         return sizeOf(string.length()) + string.length();
     }
 
-    private static int sizeOf(long number) {
+    /** Returns the bytes that {@link #varint} appends. */
+    public static int sizeOf(long number) {
         return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7);
     }
 
@@ -53,9 +53,9 @@ public final class BytePacker {
         return this;
     }
 
-    BytePacker raw(byte[] source, int from, int to) {
+    BytePacker raw(Bytes source, int from, int to) {
         reserve(to - from);
-        System.arraycopy(source, from, data, size, to - from);
+        source.copyTo(from, to, data, size);
         size += to - from;
         return this;
     }
@@ -68,27 +68,6 @@ public final class BytePacker {
 
     /** Returns the result. Nothing may be appended afterwards. */
     public Bytes toBytes() {
-        return Bytes.wrap(toArray());
-    }
-
-    byte[] toArray() {
-        return size == data.length ? data : Arrays.copyOf(data, size);
-    }
-
-    public static long readVarint(ByteBuffer from) {
-        long number = 0;
-        for (int shift = 0; ; shift += 7) {
-            byte next = from.get();
-            number |= (next & 0x7FL) << shift;
-            if (next >= 0) {
-                return number;
-            }
-        }
-    }
-
-    public static Bytes readString(ByteBuffer from) {
-        byte[] bytes = new byte[Math.toIntExact(readVarint(from))];
-        from.get(bytes);
-        return bytes.length == 0 ? Bytes.EMPTY : Bytes.wrap(bytes);
+        return Bytes.wrap(size == data.length ? data : Arrays.copyOf(data, size));
     }
 }

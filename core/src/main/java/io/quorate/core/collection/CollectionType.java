@@ -36,9 +36,9 @@ public enum CollectionType {
     /** Returns one of {@link #ALL}. */
     public static Optional<CollectionType> ofContentType(String contentType) {
         if (!contentType.isEmpty() && contentType.charAt(0) == 0) {
-            for (CollectionType type : ALL) {
-                if (type.contentType.equals(contentType)) {
-                    return Optional.of(type);
+            for (int index = 0; index < ALL.size(); index++) {
+                if (ALL.get(index).contentType.equals(contentType)) {
+                    return Optional.of(ALL.get(index));
                 }
             }
         }

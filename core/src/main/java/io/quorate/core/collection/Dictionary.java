@@ -110,9 +110,7 @@ public final class Dictionary {
         if (count >= size() - from) {
             return new Scanned(0, range(from, size()));
         }
-        long next = Integer.toUnsignedLong(
-                        tree.get(from + count - 1).key().asBuffer().getInt())
-                + 1;
+        long next = new ByteUnpacker(tree.get(from + count - 1).key()).bigEndian(HASH_BYTES) + 1;
         long to = rankOfHash(next);
         return new Scanned(to == size() ? 0 : next, range(from, to));
     }
@@ -126,10 +124,10 @@ public final class Dictionary {
 
     private int indexOf(Bytes field) {
         tree.admitCopy(field.length());
-        byte[] target = field.toArray();
+
         Page page = tree.root();
-        for (int index = 0; index < page.entries(); index++) {
-            if (page.hasKeyAt(index, target)) {
+        for (int index = 0; page.has(index); index++) {
+            if (page.hasKeyAt(index, field)) {
                 return index;
             }
         }

@@ -1,7 +1,6 @@
 package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +26,8 @@ record Overflow(long first, int bytes) {
         if (record.at(0) != MARKER) {
             return null;
         }
-        ByteBuffer from = record.asBuffer().position(1);
-        return new Overflow(BytePacker.readVarint(from), Math.toIntExact(BytePacker.readVarint(from)));
+        ByteUnpacker from = new ByteUnpacker(record).skip(1);
+        return new Overflow(from.varint(), Math.toIntExact(from.varint()));
     }
 
     int chunks() {

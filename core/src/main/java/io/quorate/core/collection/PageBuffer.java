@@ -4,10 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.core.log.PageKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +19,35 @@ final class PageBuffer {
     /** The unchanged pages that a long request keeps. Only one of them has an {@link Overflow}. */
     private static final int MAX_UNCHANGED = 64;
 
+    private static final class Slot {
+        Page page;
+        boolean isChanged;
+
+        /** The key from which the page was read, unless it will get another. */
+        @Nullable Bytes key;
+
+        Slot(Page page, @Nullable Bytes key) {
+            this.page = page;
+            this.key = key;
+        }
+    }
+
     private final CollectionType type;
     private final PageSource source;
-    private final Map<Long, Page> written = new LinkedHashMap<>(4);
 
-    /** The least recently used is first. */
-    private final SequencedMap<Long, Page> unchanged = new LinkedHashMap<>(4, 0.75f, true);
+    /** Null until a page is used, because most collections have none. */
+    private @Nullable Map<Long, Slot> slots;
 
-    /** The stored pages that were freed. */
-    private PageNumbers freed = new PageNumbers();
+    /** The unchanged pages, the least recently used first; null if all are kept. */
+    private @Nullable SequencedSet<Long> evictable;
+
+    /** The stored pages that were freed; null if there are none. */
+    private @Nullable PageNumbers freed;
 
     /** The number of stored pages that have an {@link Overflow}. */
     private long overflows;
 
     private long lastOverflowRead = -1;
-    private boolean evicts;
 
     private Bytes id;
     private long firstUnsaved;
@@ -41,7 +56,7 @@ final class PageBuffer {
     /** @param id empty if the collection has no stored pages */
     PageBuffer(CollectionType type, PageSource source, Bytes id, long nextNumber, long overflows) {
         this.overflows = overflows;
-        this.evicts = source.isLong();
+        this.evictable = source.isLong() ? new LinkedHashSet<>() : null;
         this.type = type;
         this.source = source;
         this.id = id;
@@ -72,22 +87,52 @@ final class PageBuffer {
 
     /** @param readsChunks false to treat a page that is stored in chunks as unavailable */
     @Nullable Page tryRead(long number, boolean readsChunks) {
-        Page page = written.get(number);
-        page = page == null ? unchanged.get(number) : page;
-        Bytes content = page == null ? record(number) : null;
-        if (content == null) {
-            return page;
+        Slot slot = slots().get(number);
+        slot = slot == null ? load(number, readsChunks) : slot;
+        if (slot == null) {
+            return null;
         }
-        Overflow overflow = Overflow.of(content);
-        page = overflow == null ? new Page(content) : readsChunks ? join(number, overflow) : null;
-        if (page != null) {
-            hold(page.heapBytes());
-            unchanged.put(number, page);
-            if (evicts && unchanged.size() > MAX_UNCHANGED) {
-                release(unchanged.pollFirstEntry().getValue());
+        if (evictable != null && !slot.isChanged) {
+            evictable.addLast(number);
+            if (evictable.size() > MAX_UNCHANGED) {
+                forget(evictable.getFirst());
             }
         }
-        return page;
+        return slot.page;
+    }
+
+    private Map<Long, Slot> slots() {
+        if (slots == null) {
+            slots = new LinkedHashMap<>();
+        }
+        return slots;
+    }
+
+    private @Nullable Slot load(long number, boolean readsChunks) {
+        Bytes key = PageKeys.page(id, number);
+        Bytes content = source.read(type, key);
+        if (content == null) {
+            return null;
+        }
+        Overflow overflow = Overflow.of(content);
+        Page page = overflow == null ? Page.of(content) : readsChunks ? join(number, overflow) : null;
+        return page == null ? null : keep(number, new Slot(page, key));
+    }
+
+    private Slot keep(long number, Slot slot) {
+        hold(slot.page.heapBytes());
+        slots().put(number, slot);
+        return slot;
+    }
+
+    private void forget(long number) {
+        Slot slot = slots().remove(number);
+        if (evictable != null) {
+            evictable.remove(number);
+        }
+        if (slot != null) {
+            hold(-slot.page.heapBytes());
+        }
     }
 
     private @Nullable Bytes record(long number) {
@@ -95,11 +140,11 @@ final class PageBuffer {
     }
 
     private @Nullable Page join(long number, Overflow overflow) {
-        if (evicts) {
-            release(unchanged.remove(lastOverflowRead));
-        } else {
+        if (evictable == null) {
             // Otherwise only the chunks that are in memory would count, however large the array.
             admitCopy(overflow.bytes());
+        } else if (evictable.contains(lastOverflowRead)) {
+            forget(lastOverflowRead);
         }
         lastOverflowRead = number;
         hold(overflow.bytes());
@@ -113,19 +158,13 @@ final class PageBuffer {
             }
         }
         hold(-overflow.bytes());
-        return isComplete ? new Page(content) : null;
+        return isComplete ? Page.of(Bytes.wrap(content)) : null;
     }
 
     /** See {@link PageSource#hold}. */
     void hold(long bytes) {
         if (!source.hold(bytes)) {
             throw unavailable();
-        }
-    }
-
-    private void release(@Nullable Page page) {
-        if (page != null) {
-            hold(-page.heapBytes());
         }
     }
 
@@ -165,27 +204,35 @@ final class PageBuffer {
     }
 
     void write(long number, Page page) {
-        release(unchanged.remove(number));
-        release(written.put(number, page));
+        Slot slot = slots().get(number);
+        slot = slot == null ? keep(number, new Slot(page, null)) : slot;
+        hold(-slot.page.heapBytes());
         hold(page.heapBytes());
+        slot.page = page;
+        slot.isChanged = true;
+        if (evictable != null) {
+            evictable.remove(number);
+        }
     }
 
     void free(long number) {
-        release(unchanged.remove(number));
-        release(written.remove(number));
+        forget(number);
         if (number < firstUnsaved) {
+            freed = freed == null ? new PageNumbers() : freed;
             hold(freed.add(number));
         }
     }
 
     /** Makes all pages those of a new collection. */
     void detach(Runnable readAll) {
-        evicts = false;
+        evictable = null;
         readAll.run();
         id = Bytes.EMPTY;
-        written.putAll(unchanged);
-        unchanged.clear();
-        freed = new PageNumbers();
+        for (Slot slot : slots().values()) {
+            slot.isChanged = true;
+            slot.key = null;
+        }
+        freed = null;
         overflows = 0;
     }
 
@@ -199,14 +246,24 @@ final class PageBuffer {
             if (overflows > 0) {
                 freeReplacedChunks();
             }
-            freed.forEach(number -> sink.free(id, number));
-            written.forEach((number, page) -> {
-                release(page);
-                sink.write(id, PageKeys.page(id, number), isOversized(page) ? writeChunks(page, sink) : page.content());
+            if (freed != null) {
+                freed.forEach(number -> sink.free(id, number));
+            }
+        }
+        if (slots != null) {
+            slots.forEach((number, slot) -> {
+                hold(-slot.page.heapBytes());
+                if (slot.isChanged && !id.isEmpty()) {
+                    Bytes key = slot.key == null ? PageKeys.page(id, number) : slot.key;
+                    sink.write(id, key, isOversized(slot.page) ? writeChunks(slot.page, sink) : slot.page.content());
+                }
             });
         }
-        written.clear();
-        freed = new PageNumbers();
+        if (evictable != null) {
+            evictable.clear();
+        }
+        slots = null;
+        freed = null;
         firstUnsaved = nextNumber;
     }
 
@@ -221,8 +278,14 @@ final class PageBuffer {
                 Optional.ofNullable(content).map(Overflow::of).ifPresent(replaced::add);
             }
         };
-        written.keySet().forEach(check::accept);
-        freed.forEach(check);
+        slots().forEach((number, slot) -> {
+            if (slot.isChanged) {
+                check.accept(number);
+            }
+        });
+        if (freed != null) {
+            freed.forEach(check);
+        }
         if (!isComplete[0]) {
             throw unavailable();
         }

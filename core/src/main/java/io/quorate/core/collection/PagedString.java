@@ -2,7 +2,6 @@ package io.quorate.core.collection;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
-import java.nio.ByteBuffer;
 import java.util.stream.IntStream;
 
 /**
@@ -21,16 +20,14 @@ public record PagedString(StoredCollection stored) {
 
     /** Returns 0 before the first {@link #describe}. */
     public int length() {
-        return stored.header().isEmpty()
-                ? 0
-                : (int) BytePacker.readVarint(stored.header().asBuffer());
+        return stored.header().isEmpty() ? 0 : (int) new ByteUnpacker(stored.header()).varint();
     }
 
     /** Empty for the JSON form. */
     public String contentType() {
-        ByteBuffer from = stored.header().asBuffer();
-        BytePacker.readVarint(from);
-        return BytePacker.readString(from).asUtf8().orElseThrow();
+        ByteUnpacker from = new ByteUnpacker(stored.header());
+        from.varint();
+        return from.string().asUtf8().orElseThrow();
     }
 
     /** @param length not less than before */
@@ -42,7 +39,7 @@ public record PagedString(StoredCollection stored) {
     }
 
     public static int offsetOf(Item chunk) {
-        return chunk.key().asBuffer().getInt();
+        return (int) new ByteUnpacker(chunk.key()).bigEndian(Integer.BYTES);
     }
 
     /** Returns the bytes from {@code from} to {@code to}, exclusive. */
@@ -83,7 +80,7 @@ public record PagedString(StoredCollection stored) {
         int from = Math.max(sourceOffset, targetOffset);
         int to = Math.min(sourceOffset + source.length(), targetOffset + target.length);
         if (from < to) {
-            source.asBuffer().get(from - sourceOffset, target, from - targetOffset, to - from);
+            source.copyTo(from - sourceOffset, to - sourceOffset, target, from - targetOffset);
         }
     }
 

@@ -5,7 +5,6 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -60,24 +59,24 @@ public final class StoredCollection {
     /** @param stored the value of a collection's key */
     public static StoredCollection open(Value stored, PageSource source) {
         CollectionType type = CollectionType.of(stored).orElseThrow();
-        ByteBuffer from = afterVersion(stored);
-        Bytes id = BytePacker.readString(from);
-        long nextPage = BytePacker.readVarint(from);
-        BytePacker.readVarint(from);
-        long overflows = stored.bytes().at(0) == OVERFLOW_VERSION ? BytePacker.readVarint(from) : 0;
+        ByteUnpacker from = afterVersion(stored);
+        Bytes id = from.string();
+        long nextPage = from.varint();
+        from.varint();
+        long overflows = stored.bytes().at(0) == OVERFLOW_VERSION ? from.varint() : 0;
         PageBuffer pages = new PageBuffer(type, source, id, nextPage, overflows);
         return new StoredCollection(
                 type,
                 pages,
-                from.get() != 0,
-                BytePacker.readString(from),
-                new Page(BytePacker.readString(from)),
-                new Page(BytePacker.readString(from)));
+                from.varint() != 0,
+                from.stringInPlace(),
+                Page.of(from.stringInPlace()),
+                Page.of(from.stringInPlace()));
     }
 
-    private static ByteBuffer afterVersion(Value stored) {
-        ByteBuffer from = stored.bytes().asBuffer();
-        int version = from.get();
+    private static ByteUnpacker afterVersion(Value stored) {
+        ByteUnpacker from = new ByteUnpacker(stored.bytes());
+        long version = from.varint();
         if (version != VERSION && version != OVERFLOW_VERSION) {
             throw new IllegalStateException("a collection has the unknown format version " + version);
         }
@@ -86,20 +85,21 @@ public final class StoredCollection {
 
     /** Returns the ID of the pages that a stored value owns; empty if it owns none, or is no collection. */
     public static Bytes idOf(Value stored) {
-        return CollectionType.of(stored).isEmpty() ? Bytes.EMPTY : BytePacker.readString(afterVersion(stored));
+        return CollectionType.of(stored).isEmpty()
+                ? Bytes.EMPTY
+                : afterVersion(stored).string();
     }
 
     /** Returns the value of a collection whose pages are under another ID. */
     public static Value withId(Value stored, Bytes id) {
-        ByteBuffer from = afterVersion(stored);
-        BytePacker.readString(from);
-        byte[] rest = new byte[from.remaining()];
-        from.get(rest);
+        ByteUnpacker from = afterVersion(stored);
+        from.string();
+        Bytes rest = from.rest();
         return Value.raw(
-                new BytePacker(rest.length + id.length())
+                new BytePacker(rest.length() + id.length())
                         .varint(stored.bytes().at(0))
                         .string(id)
-                        .raw(Bytes.wrap(rest))
+                        .raw(rest)
                         .toBytes(),
                 stored.contentType());
     }
@@ -115,10 +115,10 @@ public final class StoredCollection {
 
     /** Returns the length of a collection from the value of its key. */
     public static long lengthOf(Value stored) {
-        ByteBuffer from = afterVersion(stored);
-        BytePacker.readString(from);
-        BytePacker.readVarint(from);
-        return BytePacker.readVarint(from);
+        ByteUnpacker from = afterVersion(stored);
+        from.string();
+        from.varint();
+        return from.varint();
     }
 
     /** Returns a stored record as clients see it: the value of a collection is replaced by its type and length. */
@@ -200,7 +200,16 @@ public final class StoredCollection {
         pages.save(hasPages() ? (pages.id().isEmpty() ? newId.get() : pages.id()) : Bytes.EMPTY, sink);
         Bytes first = primary.root().content();
         Bytes second = secondary.root().content();
-        BytePacker packer = new BytePacker(64 + header.length() + first.length() + second.length())
+        // The exact size saves a copy. The version and isHashed take a byte each.
+        int bytes = 2
+                + BytePacker.sizeOf(pages.id())
+                + BytePacker.sizeOf(pages.nextNumber())
+                + BytePacker.sizeOf(length())
+                + (hasOverflows() ? BytePacker.sizeOf(pages.overflows()) : 0)
+                + BytePacker.sizeOf(header)
+                + BytePacker.sizeOf(first)
+                + BytePacker.sizeOf(second);
+        BytePacker packer = new BytePacker(bytes)
                 .varint(pages.overflows() > 0 ? OVERFLOW_VERSION : VERSION)
                 .string(pages.id())
                 .varint(pages.nextNumber())

@@ -39,7 +39,7 @@ public final class Tree {
     /** An item to store, and what the descent to its leaf has found. */
     private static final class Edit {
         /** Null if a position guides the descent. */
-        final byte @Nullable [] key;
+        final @Nullable Bytes key;
 
         final Item item;
         int removed;
@@ -49,7 +49,7 @@ public final class Tree {
         boolean isFirst = true;
         boolean isLast = true;
 
-        Edit(byte[] key, Item item) {
+        Edit(Bytes key, Item item) {
             this.key = key;
             this.item = item;
         }
@@ -132,14 +132,14 @@ public final class Tree {
     /** Returns false if a page is missing. It continues, so that the source records all missing pages. */
     private boolean collect(Page page, long from, long to, Consumer<Item> visitor) {
         if (page.isLeaf()) {
-            for (int index = (int) Math.max(0, from); index < Math.min(to, page.entries()); index++) {
+            for (int index = (int) Math.max(0, from); index < to && page.has(index); index++) {
                 visitor.accept(new Item(page.key(index), page.value(index)));
             }
             return true;
         }
         boolean isComplete = true;
         long start = 0;
-        for (int index = 0; index < page.entries() && start < to; index++) {
+        for (int index = 0; page.has(index) && start < to; index++) {
             long end = start + page.count(index);
             if (end > from) {
                 Page child = pages.tryRead(page.child(index));
@@ -152,10 +152,9 @@ public final class Tree {
 
     /** Returns the number of items whose keys are less than this one. */
     public long rank(Bytes key) {
-        byte[] target = key.toArray();
         long rank = 0;
         for (Page page = root; ; ) {
-            int index = page.search(target);
+            int index = page.search(key);
             rank += page.countBefore(index);
             if (page.isLeaf()) {
                 return rank;
@@ -166,18 +165,17 @@ public final class Tree {
 
     public Optional<Bytes> find(Bytes key) {
         pages.admitCopy(key.length());
-        byte[] target = key.toArray();
         Page page = root;
         while (!page.isLeaf()) {
-            page = pages.read(page.child(page.search(target)));
+            page = pages.read(page.child(page.search(key)));
         }
-        int index = page.search(target);
-        return page.hasKeyAt(index, target) ? Optional.of(page.value(index)) : Optional.empty();
+        int index = page.search(key);
+        return page.hasKeyAt(index, key) ? Optional.of(page.value(index)) : Optional.empty();
     }
 
     /** Adds or replaces an item; returns the previous value. */
     public Optional<Bytes> put(Bytes key, Bytes value) {
-        Edit edit = new Edit(key.toArray(), new Item(key, value));
+        Edit edit = new Edit(key, new Item(key, value));
         apply(edit, 0);
         return Optional.ofNullable(edit.previous);
     }
@@ -227,12 +225,12 @@ public final class Tree {
                 edit.removed = 1;
                 edit.previous = page.value(index);
             }
-            edit.isLast &= index + edit.removed == page.entries();
+            edit.isLast &= edit.removed == 0 ? !page.has(index) : page.isLast(index);
             return edit.previous != null && edit.previous.equals(edit.item.value())
                     ? page
                     : page.splice(index, index + edit.removed, List.of(edit.item));
         }
-        edit.isLast &= index == page.entries() - 1;
+        edit.isLast &= page.isLast(index);
         long number = page.child(index);
         Page before = pages.read(number);
         Page after = edit(before, edit.key == null ? position - page.countBefore(index) : 0, edit);
@@ -306,10 +304,24 @@ public final class Tree {
     public Optional<Bytes> remove(Bytes key) {
         Optional<Bytes> value = find(key);
         if (value.isPresent()) {
-            long rank = rank(key);
-            removeRead(rank, rank + 1);
+            shrinkTo(cutKey(root, key), 1);
         }
         return value;
+    }
+
+    /** Removes an item that exists, and whose pages have been read. */
+    private Page cutKey(Page page, Bytes key) {
+        pages.admitCopy(page.bytes());
+        int index = page.search(key);
+        if (!page.isLeaf()) {
+            long number = page.child(index);
+            if (page.count(index) > 1) {
+                pages.write(number, cutKey(pages.read(number), key));
+                return mergeIfSmall(page.withCount(index, page.count(index) - 1), index);
+            }
+            free(number, page.height() - 1);
+        }
+        return page.splice(index, index + 1, List.of());
     }
 
     /** Removes the items from {@code from} to {@code to}, exclusive. Leaves that lie wholly inside are not read. */
@@ -321,17 +333,17 @@ public final class Tree {
         if (!readForRemoval(root, from, to)) {
             throw pages.unavailable();
         }
-        removeRead(from, to);
+        shrinkTo(cut(root, from, to), to - from);
     }
 
-    /** Removes a range whose pages have been read. */
-    private void removeRead(long from, long to) {
-        root = cut(root, from, to);
-        size -= to - from;
+    /** Replaces the root after a removal, and drops the levels that have only one child. */
+    private void shrinkTo(Page newRoot, long removed) {
+        root = newRoot;
+        size -= removed;
         if (size == 0) {
             root = Page.EMPTY;
         }
-        while (!root.isLeaf() && root.entries() == 1) {
+        while (!root.isLeaf() && root.isLast(0)) {
             Page only = pages.tryRead(root.child(0), false);
             if (only == null || pages.isOversized(only)) {
                 return;
@@ -344,7 +356,7 @@ public final class Tree {
     private boolean readForRemoval(Page page, long from, long to) {
         boolean isComplete = true;
         long start = 0;
-        for (int index = 0; !page.isLeaf() && index < page.entries() && start < to; index++) {
+        for (int index = 0; !page.isLeaf() && page.has(index) && start < to; index++) {
             long end = start + page.count(index);
             if (end > from && (page.height() > 1 || start < from || end > to)) {
                 Page child = pages.tryRead(page.child(index));
@@ -369,7 +381,7 @@ public final class Tree {
         }
         int index = first;
         List<Item> remaining = new ArrayList<>(2);
-        for (; index < page.entries() && start < to; index++) {
+        for (; page.has(index) && start < to; index++) {
             long number = page.child(index);
             long end = start + page.count(index);
             if (start >= from && end <= to) {

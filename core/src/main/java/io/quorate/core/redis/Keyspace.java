@@ -54,7 +54,7 @@ public final class Keyspace {
     private static final int OPEN_HEAP_BYTES = 1_024;
 
     /** Up to this many used keys are searched one by one. */
-    private static final int MAX_UNINDEXED_KEYS = 4;
+    private static final int MAX_UNINDEXED_KEYS = 24;
 
     private static final PartitionView NO_PARTITION = _ -> Optional.empty();
 
@@ -165,18 +165,22 @@ public final class Keyspace {
 
     /** Opens a collection. Its changes take effect with {@link #save}, so open each key only once in a command. */
     public Optional<StoredCollection> collection(Bytes key, CollectionType type) throws CommandException {
-        Optional<Value> value = stored(key);
-        if (value.isPresent() && !value.get().contentType().equals(type.contentType())) {
+        return Optional.ofNullable(open(key, type));
+    }
+
+    private @Nullable StoredCollection open(Bytes key, CollectionType type) throws CommandException {
+        Value value = touch(key);
+        if (value != null && !value.contentType().equals(type.contentType())) {
             throw Errors.wrongType();
         }
-        // Opening copies the root, and a command can name one key thousands of times.
+        // Opening scans the root, and a command can name one key thousands of times.
         if (budget.isShort() && touchedBytes > Budget.MAX_TOUCHED_BYTES) {
             budget.exceed(
                     "a command, transaction or script can process at most " + Budget.MAX_TOUCHED_BYTES + " bytes");
             throw new CommandException(budget.failure().text());
         }
-        hold(OPEN_HEAP_BYTES + (value.isEmpty() ? 0L : value.get().bytes().length()));
-        return value.map(stored -> StoredCollection.open(stored, collectionPages));
+        hold(OPEN_HEAP_BYTES + (value == null ? 0L : value.bytes().length()));
+        return value == null ? null : StoredCollection.open(value, collectionPages);
     }
 
     /** Counts heap memory that the command is about to use until it ends. */
@@ -188,7 +192,8 @@ public final class Keyspace {
 
     /** Like {@link #collection}, but returns an empty collection if the key does not exist. */
     public StoredCollection collectionOrEmpty(Bytes key, CollectionType type) throws CommandException {
-        return collection(key, type).orElseGet(() -> newCollection(type));
+        StoredCollection existing = open(key, type);
+        return existing == null ? newCollection(type) : existing;
     }
 
     /** Only a long request creates a paged string, so none exists below the feature level of long requests. */
@@ -355,7 +360,7 @@ public final class Keyspace {
             UsedKey used = current(key);
             change(used, value, used.value == null ? Lifetime.FOREVER : used.lifetime);
         } else {
-            change(use(Databases.stored(context.database(), key)), value, lifetime);
+            change(useClientKey(key), value, lifetime);
         }
     }
 
@@ -524,7 +529,7 @@ public final class Keyspace {
     }
 
     private UsedKey current(Bytes key) {
-        UsedKey used = use(Databases.stored(context.database(), key));
+        UsedKey used = useClientKey(key);
         return used.isChanged ? used : read(used);
     }
 
@@ -550,6 +555,20 @@ public final class Keyspace {
                 usedByKey.put(each.storedKey, each);
             }
         }
+    }
+
+    /** A script uses a few keys many times, so this looks for one before it builds the stored key. */
+    private UsedKey useClientKey(Bytes key) {
+        Bytes prefix = Databases.prefix(context.database());
+        for (int index = usedKeys.size() - 1; index >= 0 && usedByKey == null && !prefix.isEmpty(); index--) {
+            Bytes stored = usedKeys.get(index).storedKey;
+            if (stored.length() == prefix.length() + key.length()
+                    && stored.hasAt(prefix.length(), key)
+                    && stored.startsWith(prefix)) {
+                return usedKeys.get(index);
+            }
+        }
+        return use(Databases.stored(context.database(), key));
     }
 
     private UsedKey use(Bytes storedKey) {

@@ -74,7 +74,7 @@ final class Elements {
     }
 
     static List<Reply> bulks(List<Item> items, Function<Item, Bytes> part) {
-        return items.stream().map(part).<Reply>map(Reply.Bulk::new).toList();
+        return map(items, item -> new Reply.Bulk(part.apply(item)));
     }
 
     static long bytes(List<Item> items) {
@@ -92,7 +92,9 @@ final class Elements {
 
     /** Counts the elements for which an action returns true; see {@link PageUnavailable#forEach}. */
     static <T> long countIf(Collection<T> elements, Predicate<T> action) {
-        return map(elements, action::test).stream().filter(result -> result).count();
+        long[] count = {0};
+        PageUnavailable.forEach(elements, element -> count[0] += action.test(element) ? 1 : 0);
+        return count[0];
     }
 
     /** Converts the value of each field. It stops early if repeated fields add up to more than a command may read. */
@@ -117,8 +119,9 @@ final class Elements {
 
     /** The command that returns the length of a collection. */
     static LeaderCommand length(CollectionType type) {
-        return (arguments, keyspace) ->
-                new Reply.Int(keyspace.collectionOrEmpty(arguments.at(1), type).length());
+        return (arguments, keyspace) -> new Reply.Int(keyspace.collection(arguments.at(1), type)
+                .map(StoredCollection::length)
+                .orElse(0L));
     }
 
     /** The command that removes fields from a hash, or members from a set. */

@@ -110,9 +110,7 @@ public final class HashCommands {
     }
 
     private static List<Map.Entry<Reply, Reply>> pairs(List<Item> items) {
-        return items.stream()
-                .map(item -> Map.<Reply, Reply>entry(new Reply.Bulk(item.key()), new Reply.Bulk(item.value())))
-                .toList();
+        return Elements.map(items, item -> Map.entry(new Reply.Bulk(item.key()), new Reply.Bulk(item.value())));
     }
 
     private static Reply set(Arguments arguments, Keyspace keyspace) throws CommandException {

@@ -28,11 +28,16 @@ public final class Scores {
 
     /** Parses a score or weight. It must neither overflow nor underflow. */
     public static double parse(Bytes given, String error) throws CommandException {
-        return parse(Arguments.keyword(given), true).orElseThrow(() -> new CommandException(error));
+        return isShortInteger(given)
+                ? shortInteger(given)
+                : parse(Arguments.keyword(given), true).orElseThrow(() -> new CommandException(error));
     }
 
     /** Parses an end of a range, which may also be empty, be preceded by spaces, or be too large for a double. */
     static double parseBound(Bytes given) throws CommandException {
+        if (isShortInteger(given)) {
+            return shortInteger(given);
+        }
         String text = Arguments.keyword(given);
         int end = text.indexOf('\0');
         text = end < 0 ? text : text.substring(0, end);
@@ -43,9 +48,7 @@ public final class Scores {
     }
 
     private static Optional<Double> parse(String text, boolean mustFit) {
-        if (isShortInteger(text)) {
-            return Optional.of((double) Long.parseLong(text));
-        }
+
         Matcher parts = NUMBER.matcher(text);
         if (text.length() > MAX_TEXT_BYTES || !parts.matches()) {
             return Optional.empty();
@@ -61,9 +64,18 @@ public final class Scores {
         return fits || !mustFit ? Optional.of(number) : Optional.empty();
     }
 
-    private static boolean isShortInteger(String text) {
+    private static double shortInteger(Bytes digits) {
+        long number = 0;
+        for (int index = 0; index < digits.length(); index++) {
+            number = 10 * number + digits.at(index) - '0';
+        }
+        return (double) number;
+    }
+
+    /** Whether the text has only digits, and fits into a long. */
+    static boolean isShortInteger(Bytes text) {
         for (int index = 0; index < text.length(); index++) {
-            if (text.charAt(index) < '0' || text.charAt(index) > '9') {
+            if (text.at(index) < '0' || text.at(index) > '9') {
                 return false;
             }
         }

@@ -8,6 +8,7 @@ import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.collection.StoredSortedSet.Entry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,13 +31,16 @@ final class SortedSetAddition {
     }
 
     static Reply run(Arguments arguments, Keyspace keyspace, String... implied) throws CommandException {
-        Set<String> options = new TreeSet<>(List.of(implied));
+        Set<String> options = new TreeSet<>();
+        Collections.addAll(options, implied);
         int first = 2;
-        while (first < arguments.count() && OPTIONS.contains(arguments.keyword(first))) {
+        while (first < arguments.count()
+                && !Scores.isShortInteger(arguments.at(first))
+                && OPTIONS.contains(arguments.keyword(first))) {
             options.add(arguments.keyword(first++));
         }
         check(options, arguments.count() - first);
-        List<Entry> entries = new ArrayList<>();
+        List<Entry> entries = new ArrayList<>((arguments.count() - first) / 2);
         for (int index = first; index < arguments.count(); index += 2) {
             entries.add(new Entry(arguments.at(index + 1), Scores.parse(arguments.at(index), Errors.NOT_A_FLOAT)));
         }

@@ -2,6 +2,7 @@ package io.quorate.core.redis.collection;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
@@ -47,7 +48,7 @@ public record StoredSortedSet(StoredCollection stored) {
         }
 
         private static Entry ofKey(Bytes key) {
-            long ordered = key.asBuffer().getLong();
+            long ordered = new ByteUnpacker(key).bigEndian(Long.BYTES);
             return new Entry(
                     key.slice(Long.BYTES, key.length()),
                     Double.longBitsToDouble(ordered < 0 ? ordered ^ Long.MIN_VALUE : ~ordered));
@@ -62,9 +63,7 @@ public record StoredSortedSet(StoredCollection stored) {
     static Reply reply(List<Entry> entries, boolean withScores) {
         return withScores
                 ? new Reply.PairArray(Entry.pairs(entries))
-                : new Reply.Array(entries.stream()
-                        .<Reply>map(entry -> new Reply.Bulk(entry.member()))
-                        .toList());
+                : new Reply.Array(Elements.map(entries, entry -> new Reply.Bulk(entry.member())));
     }
 
     /** Replaces a key with a set of these entries. It stops early if they are more than a command may write. */

@@ -60,7 +60,7 @@ final class ExpiryCommands {
                     Conditions conditions = conditions(arguments);
                     long now = keyspace.nowMillis();
                     Lifetime lifetime = ExpiryOption.lifetime(
-                            form, ExpiryOption.millis(name, form, arguments.integer(2), now), now);
+                            form, ExpiryOption.millis(arguments, form, arguments.integer(2), now), now);
                     Bytes key = arguments.at(1);
                     boolean applies = keyspace.exists(key)
                             && conditions.hold(

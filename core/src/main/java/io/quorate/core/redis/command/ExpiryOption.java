@@ -43,7 +43,7 @@ final class ExpiryOption {
     private ExpiryOption() {}
 
     /** Converts the number to milliseconds, rejecting overflow. */
-    static long millis(String command, Form form, long number, long nowMillis) throws CommandException {
+    static long millis(Arguments command, Form form, long number, long nowMillis) throws CommandException {
         try {
             long millis = Math.multiplyExact(number, form.unitMillis);
             if (!form.isAbsolute) {
@@ -51,7 +51,7 @@ final class ExpiryOption {
             }
             return millis;
         } catch (ArithmeticException tooLong) {
-            throw Errors.expireTime(command);
+            throw Errors.expireTime(command.name());
         }
     }
 
@@ -70,6 +70,6 @@ final class ExpiryOption {
         if (number <= 0) {
             throw Errors.expireTime(arguments.name());
         }
-        return lifetime(form, millis(arguments.name(), form, number, keyspace.nowMillis()), keyspace.nowMillis());
+        return lifetime(form, millis(arguments, form, number, keyspace.nowMillis()), keyspace.nowMillis());
     }
 }

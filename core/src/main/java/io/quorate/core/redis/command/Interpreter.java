@@ -220,36 +220,32 @@ public final class Interpreter {
         public Reply call(List<Bytes> argv) {
             Arguments command = new Arguments(argv);
             long touchedBefore = keyspace.touchedBytes();
-            Reply reply = LeaderCommands.find(command)
-                    .map(spec -> rejection(spec, command)
-                            .<Reply>map(Errors::failure)
-                            .orElseGet(() -> execute(spec, command)))
-                    .orElseGet(() -> unknown(command));
+            Reply reply = checkAndExecute(command);
             long bytes = keyspace.touchedBytes() - touchedBefore + command.bytes();
             budget().charge((long) CALL_WORK * Math.ceilDiv(argv.size(), 3) + bytes / BYTES_PER_WORK);
             return reply;
         }
 
-        private Reply unknown(Arguments command) {
-            lacksCommand |= MISSING_IN_SCRIPTS.contains(command.keyword(0));
-            return Errors.failure("ERR Unknown Redis command called from script");
-        }
-
-        private Optional<String> rejection(CommandSpec<LeaderCommand> spec, Arguments command) {
+        private Reply checkAndExecute(Arguments command) {
+            CommandSpec<LeaderCommand> spec = LeaderCommands.find(command).orElse(null);
+            if (spec == null) {
+                lacksCommand |= MISSING_IN_SCRIPTS.contains(command.keyword(0));
+                return Errors.failure("ERR Unknown Redis command called from script");
+            }
             if (!spec.acceptsArity(command.count())) {
-                return Optional.of("ERR Wrong number of args calling Redis command from script");
+                return Errors.failure("ERR Wrong number of args calling Redis command from script");
             }
             if (spec.flags().contains(CommandSpec.NO_SCRIPT)) {
-                return Optional.of("ERR This Redis command is not allowed from script");
+                return Errors.failure("ERR This Redis command is not allowed from script");
             }
-            if (spec.mayWrite() && !mayWrite) {
-                return Optional.of("ERR Write commands are not allowed from read-only scripts.");
+            if (!mayWrite && spec.mayWrite()) {
+                return Errors.failure("ERR Write commands are not allowed from read-only scripts.");
             }
             if (database == 0 && !spec.keys(command).stream().allMatch(scope.isInPartition())) {
                 budget().stop(Errors.CROSS_SLOT);
-                return Optional.of(Errors.CROSS_SLOT);
+                return Errors.failure(Errors.CROSS_SLOT);
             }
-            return Optional.empty();
+            return execute(spec, command);
         }
 
         @Override

@@ -78,7 +78,11 @@ final class KeyCommands {
     }
 
     private static Reply count(Arguments arguments, Keyspace keyspace) {
-        return new Reply.Int(arguments.from(1).stream().filter(keyspace::exists).count());
+        long found = 0;
+        for (Bytes key : arguments.from(1)) {
+            found += keyspace.exists(key) ? 1 : 0;
+        }
+        return new Reply.Int(found);
     }
 
     /** The leader's part of WATCH: replies with the term and index of each key's revision, which the gateway keeps. */

@@ -22,7 +22,7 @@ final class AddOptions {
 
     /** Parses up to the first argument that is not an option. */
     AddOptions(Arguments arguments, boolean isAdd) throws CommandException {
-        for (; index < arguments.count(); index++) {
+        for (; index < arguments.count() && !(isAdd && StreamId.is(arguments.at(index), '*')); index++) {
             String option = arguments.keyword(index);
             boolean hasValue = index + 1 < arguments.count();
             if (hasValue && (option.equals("MAXLEN") || option.equals("MINID"))) {

@@ -2,12 +2,12 @@ package io.quorate.core.redis.stream;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.Tree;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,10 +89,10 @@ final class ConsumerGroup {
     }
 
     private static ConsumerGroup decode(StoredStream stream, Bytes name, Bytes value) {
-        ByteBuffer from = value.asBuffer();
-        ConsumerGroup group = new ConsumerGroup(stream, name, BytePacker.readVarint(from));
+        ByteUnpacker from = new ByteUnpacker(value);
+        ConsumerGroup group = new ConsumerGroup(stream, name, from.varint());
         group.lastId = StreamId.read(from);
-        group.entriesRead = BytePacker.readVarint(from) - 1;
+        group.entriesRead = from.varint() - 1;
         return group;
     }
 
@@ -165,8 +165,8 @@ final class ConsumerGroup {
     }
 
     private static Consumer decodeConsumer(Bytes consumer, Bytes value) {
-        ByteBuffer from = value.asBuffer();
-        return new Consumer(consumer, BytePacker.readVarint(from), BytePacker.readVarint(from) - 1);
+        ByteUnpacker from = new ByteUnpacker(value);
+        return new Consumer(consumer, from.varint(), from.varint() - 1);
     }
 
     /**
@@ -246,8 +246,8 @@ final class ConsumerGroup {
     }
 
     private static Pending decodePending(StreamId id, Bytes value) {
-        ByteBuffer from = value.asBuffer();
-        return new Pending(id, BytePacker.readString(from), BytePacker.readVarint(from), BytePacker.readVarint(from));
+        ByteUnpacker from = new ByteUnpacker(value);
+        return new Pending(id, from.string(), from.varint(), from.varint());
     }
 
     /** Adds a pending entry, or replaces the one with its ID. */

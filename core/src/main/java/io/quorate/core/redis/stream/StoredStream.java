@@ -3,6 +3,7 @@ package io.quorate.core.redis.stream;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
@@ -12,8 +13,8 @@ import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,9 +47,9 @@ final class StoredStream {
 
         Reply reply() {
             List<Reply> fieldsAndValues = new ArrayList<>();
-            for (ByteBuffer from = fields.asBuffer();
+            for (ByteUnpacker from = new ByteUnpacker(fields);
                     from.hasRemaining() && budget.admitField() && budget.retain(FIELD_HEAP_BYTES); ) {
-                fieldsAndValues.add(new Reply.Bulk(BytePacker.readString(from)));
+                fieldsAndValues.add(new Reply.Bulk(from.string()));
             }
             return Replies.array(id.reply(), new Reply.Array(fieldsAndValues));
         }
@@ -72,11 +73,11 @@ final class StoredStream {
         this.collection = collection;
         this.entries = collection.primary();
         if (!collection.header().isEmpty()) {
-            ByteBuffer from = collection.header().asBuffer();
+            ByteUnpacker from = new ByteUnpacker(collection.header());
             lastId = StreamId.read(from);
             maxDeletedId = StreamId.read(from);
-            entriesAdded = BytePacker.readVarint(from);
-            groupsCreated = BytePacker.readVarint(from);
+            entriesAdded = from.varint();
+            groupsCreated = from.varint();
         }
     }
 
@@ -106,17 +107,16 @@ final class StoredStream {
     }
 
     static Bytes header(StreamId lastId, StreamId maxDeletedId, long entriesAdded, long groupsCreated) {
-        return new BytePacker(3 * StreamId.BYTES)
-                .raw(lastId.toBytes())
-                .raw(maxDeletedId.toBytes())
-                .varint(entriesAdded)
-                .varint(groupsCreated)
-                .toBytes();
+        BytePacker packer =
+                new BytePacker(2 * StreamId.BYTES + BytePacker.sizeOf(entriesAdded) + BytePacker.sizeOf(groupsCreated));
+        lastId.writeTo(packer);
+        maxDeletedId.writeTo(packer);
+        return packer.varint(entriesAdded).varint(groupsCreated).toBytes();
     }
 
     void markChanged(String... newEvents) {
         isChanged = true;
-        events.addAll(List.of(newEvents));
+        Collections.addAll(events, newEvents);
     }
 
     boolean isChanged() {

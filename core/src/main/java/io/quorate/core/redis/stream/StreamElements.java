@@ -4,12 +4,12 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +38,11 @@ public final class StreamElements {
         this.stream = stream;
         this.groups = stream.secondary();
         if (!stream.header().isEmpty()) {
-            ByteBuffer from = stream.header().asBuffer();
+            ByteUnpacker from = new ByteUnpacker(stream.header());
             lastId = StreamId.read(from);
             maxDeletedId = StreamId.read(from);
-            entriesAdded = BytePacker.readVarint(from);
-            groupsCreated = BytePacker.readVarint(from);
+            entriesAdded = from.varint();
+            groupsCreated = from.varint();
         }
     }
 
@@ -57,8 +57,8 @@ public final class StreamElements {
         List<Element> elements = new ArrayList<>();
         for (Item entry : stream.primary().range(Math.min(from, length), Math.min(to, length))) {
             List<Bytes> parts = new ArrayList<>(List.of(text(StreamId.of(entry))));
-            for (ByteBuffer fields = entry.value().asBuffer(); fields.hasRemaining(); ) {
-                parts.add(BytePacker.readString(fields));
+            for (ByteUnpacker fields = new ByteUnpacker(entry.value()); fields.hasRemaining(); ) {
+                parts.add(fields.string());
             }
             elements.add(new Element(Kind.ENTRY, parts));
         }
@@ -72,30 +72,20 @@ public final class StreamElements {
     }
 
     private Optional<Element> ofGroup(Item item) {
-        ByteBuffer key = item.key().asBuffer();
-        ByteBuffer value = item.value().asBuffer();
-        long number = BytePacker.readVarint(key);
+        ByteUnpacker key = new ByteUnpacker(item.key());
+        ByteUnpacker value = new ByteUnpacker(item.value());
+        long number = key.varint();
         if (number == 0) {
-            BytePacker.readVarint(value);
-            return Optional.of(element(Kind.GROUP, rest(key), StreamId.read(value), BytePacker.readVarint(value) - 1));
+            value.varint();
+            return Optional.of(element(Kind.GROUP, key.rest(), StreamId.read(value), value.varint() - 1));
         }
         Bytes group = groupName(number);
-        return switch (key.get()) {
+        return switch ((byte) key.bigEndian(1)) {
             case ConsumerGroup.CONSUMERS ->
-                Optional.of(element(
-                        Kind.CONSUMER,
-                        group,
-                        rest(key),
-                        BytePacker.readVarint(value),
-                        BytePacker.readVarint(value) - 1));
+                Optional.of(element(Kind.CONSUMER, group, key.rest(), value.varint(), value.varint() - 1));
             case ConsumerGroup.PENDING ->
                 Optional.of(element(
-                        Kind.PENDING,
-                        group,
-                        BytePacker.readString(value),
-                        StreamId.of(item),
-                        BytePacker.readVarint(value),
-                        BytePacker.readVarint(value)));
+                        Kind.PENDING, group, value.string(), StreamId.of(item), value.varint(), value.varint()));
             default -> Optional.empty();
         };
     }
@@ -104,7 +94,7 @@ public final class StreamElements {
         if (groupNames.isEmpty()) {
             for (Item group : groups.examine(0, groups.rank(ConsumerGroup.GROUPS_END))) {
                 groupNames.put(
-                        BytePacker.readVarint(group.value().asBuffer()),
+                        new ByteUnpacker(group.value()).varint(),
                         group.key().slice(1, group.key().length()));
             }
         }
@@ -146,7 +136,7 @@ public final class StreamElements {
         }
         Optional<Bytes> group = groups.find(groupKey.toBytes());
         require(group.isPresent(), "a group must precede its consumers and pending entries");
-        long number = BytePacker.readVarint(group.orElseThrow().asBuffer());
+        long number = new ByteUnpacker(group.orElseThrow()).varint();
         Bytes consumer = element.part("consumer");
         ConsumerGroup.checkName(consumer);
         BytePacker consumerKey = packer(number).varint(ConsumerGroup.CONSUMERS).raw(consumer);
@@ -186,12 +176,6 @@ public final class StreamElements {
 
     private static BytePacker packer(long first) {
         return new BytePacker(Long.SIZE).varint(first);
-    }
-
-    private static Bytes rest(ByteBuffer from) {
-        byte[] rest = new byte[from.remaining()];
-        from.get(rest);
-        return Bytes.wrap(rest);
     }
 
     private static Element element(Kind kind, Object... parts) {

@@ -2,11 +2,11 @@ package io.quorate.core.redis.stream;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.Item;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,20 +91,21 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
         return new CommandException("ERR Invalid stream ID specified as stream command argument");
     }
 
-    static StreamId read(ByteBuffer from) {
-        return new StreamId(from.getLong(), from.getLong());
+    static StreamId read(ByteUnpacker from) {
+        return new StreamId(from.bigEndian(Long.BYTES), from.bigEndian(Long.BYTES));
     }
 
     /** Returns the ID with which the key of an item ends. */
     static StreamId of(Item item) {
-        return read(item.key().asBuffer().position(item.key().length() - BYTES));
+        return read(new ByteUnpacker(item.key()).skip(item.key().length() - BYTES));
     }
 
     Bytes toBytes() {
-        return new BytePacker(BYTES)
-                .bigEndian(millis, Long.BYTES)
-                .bigEndian(sequence, Long.BYTES)
-                .toBytes();
+        return writeTo(new BytePacker(BYTES)).toBytes();
+    }
+
+    BytePacker writeTo(BytePacker packer) {
+        return packer.bigEndian(millis, Long.BYTES).bigEndian(sequence, Long.BYTES);
     }
 
     Optional<StreamId> next() {
@@ -130,6 +131,8 @@ record StreamId(long millis, long sequence) implements Comparable<StreamId> {
 
     @Override
     public String toString() {
-        return Long.toUnsignedString(millis) + "-" + Long.toUnsignedString(sequence);
+        return millis >= 0 && sequence >= 0
+                ? millis + "-" + sequence
+                : Long.toUnsignedString(millis) + "-" + Long.toUnsignedString(sequence);
     }
 }

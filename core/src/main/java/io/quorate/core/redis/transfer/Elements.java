@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.collection.ByteUnpacker;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageUnavailable;
@@ -14,7 +15,6 @@ import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.collection.Scores;
 import io.quorate.core.redis.collection.StoredSortedSet;
 import io.quorate.core.redis.stream.StreamElements;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -146,11 +146,11 @@ public final class Elements {
     /** The inverse of {@link #pack}. */
     public static List<Element> unpack(Bytes packed) {
         List<Element> elements = new ArrayList<>();
-        for (ByteBuffer from = packed.asBuffer(); from.hasRemaining(); ) {
-            Kind kind = KINDS.get((int) BytePacker.readVarint(from));
+        for (ByteUnpacker from = new ByteUnpacker(packed); from.hasRemaining(); ) {
+            Kind kind = KINDS.get((int) from.varint());
             List<Bytes> parts = new ArrayList<>();
-            for (long left = BytePacker.readVarint(from); left > 0; left--) {
-                parts.add(BytePacker.readString(from));
+            for (long left = from.varint(); left > 0; left--) {
+                parts.add(from.string());
             }
             elements.add(new Element(kind, parts));
         }
