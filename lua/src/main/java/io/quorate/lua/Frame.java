@@ -16,8 +16,6 @@ final class Frame {
     /** The operand that stands for no register, so that an error names no variable. */
     static final int NO_REGISTER = Lua.BITRK;
 
-    /** A closure keeps all registers in memory, but is charged only for those of its enclosing function. */
-    private static final int MAX_REUSED_REGISTERS = 32;
 
     private static final Upvalue[] NO_UPVALUES = {};
 
@@ -50,7 +48,7 @@ final class Frame {
         this.meter = meter;
     }
 
-    /** Starts a call. It reuses the registers of the previous one, unless a closure has captured any. */
+    /** Starts a call. It reuses the registers of the previous one, unless a closure has captured them or may do so. */
     void enter(Closure closure, Builtin.Call arguments, boolean replacesCaller) {
         bytecode = closure.bytecode;
         upvalues = closure.upvalues;
@@ -58,7 +56,7 @@ final class Frame {
         isTailCall = replacesCaller;
         pc = 0;
         meter.charge(4 + bytecode.registers / 4);
-        if (captured.length > 0 || registers.length < bytecode.registers || registers.length > MAX_REUSED_REGISTERS) {
+        if (captured.length > 0 || registers.length < bytecode.registers || !bytecode.functions.isEmpty()) {
             registers = new Object[bytecode.registers];
             captured = NO_UPVALUES;
         }
@@ -283,8 +281,8 @@ final class Frame {
     private Upvalue capture(int register) {
         if (captured.length == 0) {
             // The registers can now outlive the call.
-            meter.allocate(16L * bytecode.registers);
-            captured = new Upvalue[bytecode.registers];
+            meter.allocate(16L * registers.length);
+            captured = new Upvalue[registers.length];
         }
         Upvalue upvalue = captured[register];
         if (upvalue == null) {
