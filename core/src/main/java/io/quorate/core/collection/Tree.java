@@ -296,7 +296,10 @@ public final class Tree {
     }
 
     private static Bytes shortestSeparator(Bytes below, Bytes above) {
-        int common = below.asBuffer().mismatch(above.asBuffer());
+        int common = 0;
+        while (common < Math.min(below.length(), above.length()) && below.at(common) == above.at(common)) {
+            common++;
+        }
         return above.slice(0, Math.min(above.length(), common + 1));
     }
 

@@ -235,6 +235,9 @@ public record CommandSpec<H>(
         if (movableKeys.isEmpty() && firstKey == 1 && lastKey == -1 && step == 1) {
             return arguments.from(1);
         }
+        if (movableKeys.isPresent() && firstKey == 0) {
+            return movableKeys.get().apply(arguments);
+        }
         List<Bytes> keys = new ArrayList<>();
         int last = lastKey < 0 ? arguments.count() + lastKey : lastKey;
         for (int index = firstKey; firstKey > 0 && index <= last && index < arguments.count(); index += step) {

@@ -73,13 +73,14 @@ public final class LeaderCommands {
 
     /** Returns the watched keys, and further ones up to the limit. */
     public static List<Bytes> storedKeys(AtomicCommand atomicCommand, int database, int limit) {
-        List<Bytes> keys = new ArrayList<>(atomicCommand.watched().keySet());
+        ArrayList<Bytes> keys = new ArrayList<>(atomicCommand.watched().keySet());
         for (Arguments sent : atomicCommand.commands()) {
             Arguments command = DeliveryCommands.unwrap(sent);
             List<Bytes> named = find(command)
                     .or(() -> TransferCommands.find(command))
                     .map(spec -> spec.keys(command))
                     .orElse(List.of());
+            keys.ensureCapacity(Math.min(limit, keys.size() + named.size()));
             for (Bytes key : named) {
                 if (keys.size() >= limit) {
                     return keys;
