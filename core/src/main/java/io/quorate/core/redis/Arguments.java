@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param size see {@link #bytes}
  */
 public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
-    private static final int MAX_NUMBER_BYTES = 20;
+    private static final int MAX_DIGITS = 19;
 
     public Arguments(List<Bytes> argv) {
         this(argv, sizeOf(argv));
@@ -85,15 +85,20 @@ public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
     }
 
     public static Optional<Long> number(Bytes given) {
-        if (given.isEmpty() || given.length() > MAX_NUMBER_BYTES) {
+        boolean isNegative = given.length() > 1 && given.at(0) == '-';
+        int first = isNegative ? 1 : 0;
+        if (given.isEmpty() || given.length() - first > MAX_DIGITS || (given.length() > 1 && given.at(first) == '0')) {
             return Optional.empty();
         }
-        String text = new String(given.toArray(), StandardCharsets.ISO_8859_1);
-        try {
-            long number = Long.parseLong(text);
-            return Long.toString(number).equals(text) ? Optional.of(number) : Optional.empty();
-        } catch (NumberFormatException notANumber) {
-            return Optional.empty();
+        long magnitude = 0;
+        for (int index = first; index < given.length(); index++) {
+            if (given.at(index) < '0' || given.at(index) > '9') {
+                return Optional.empty();
+            }
+            magnitude = 10 * magnitude + given.at(index) - '0';
         }
+        // The magnitude fits into 64 bits, so a number that is out of range has the wrong sign.
+        long number = isNegative ? -magnitude : magnitude;
+        return (number < 0) == isNegative ? Optional.of(number) : Optional.empty();
     }
 }

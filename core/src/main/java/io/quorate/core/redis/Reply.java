@@ -1,9 +1,9 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** A RESP reply. Its encoding depends on the protocol version. */
 public sealed interface Reply {
@@ -98,9 +98,12 @@ public sealed interface Reply {
     }
 
     static List<Reply> flattened(List<Map.Entry<Reply, Reply>> pairs) {
-        return pairs.stream()
-                .flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()))
-                .toList();
+        List<Reply> items = new ArrayList<>(2 * pairs.size());
+        for (Map.Entry<Reply, Reply> pair : pairs) {
+            items.add(pair.getKey());
+            items.add(pair.getValue());
+        }
+        return items;
     }
 
     static Reply bulk(String text) {

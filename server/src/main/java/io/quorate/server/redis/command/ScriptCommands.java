@@ -16,7 +16,6 @@ import io.quorate.core.redis.command.ScriptCalls;
 import io.quorate.server.redis.peers.SharedScripts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -96,7 +95,13 @@ final class ScriptCommands {
     }
 
     private static Bytes sha1(Bytes given) {
-        return Bytes.utf8(Arguments.keyword(given).toLowerCase(Locale.ROOT));
+        byte[] digits = given.toArray();
+        for (int index = 0; index < digits.length; index++) {
+            if (digits[index] >= 'A' && digits[index] <= 'F') {
+                digits[index] = (byte) (digits[index] - 'A' + 'a');
+            }
+        }
+        return Bytes.wrap(digits);
     }
 
     private static Prepared script(Arguments arguments, ClientState client) throws CommandException {
