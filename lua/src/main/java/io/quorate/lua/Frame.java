@@ -16,7 +16,6 @@ final class Frame {
     /** The operand that stands for no register, so that an error names no variable. */
     static final int NO_REGISTER = Lua.BITRK;
 
-
     private static final Upvalue[] NO_UPVALUES = {};
 
     /** Whether this call has replaced that of its caller. */

@@ -46,7 +46,7 @@ final class RequestView implements PartitionView {
     /** The concurrent loads of one request. */
     private static final int MAX_LOADS = 64;
 
-    /** After this many reads of the store in a row, the event loop serves other partitions. */
+    /** After this many reads of the store by one command, the event loop serves other partitions. */
     private static final int MAX_INLINE_READS = 512;
 
     /** @param isWhole false if the string was omitted, so that a later atomic command may have to read it again */
@@ -94,6 +94,7 @@ final class RequestView implements PartitionView {
 
     /** Lets the long strings of these keys read as empty, so that they take no memory and no budget. */
     void omitStrings(BlindKeys keys) {
+        inlineReads = 0;
         findBlindKeys = keys;
         blindKeys = null;
     }

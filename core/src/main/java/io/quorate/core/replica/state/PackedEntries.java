@@ -16,8 +16,10 @@ import java.nio.ByteOrder;
  * of numbers for each from its end.
  */
 final class PackedEntries {
-    /** A larger entry gets an array of its own. */
-    private static final int MAX_POOLED_BYTES = 32 << 10;
+    private static final int USUAL_BYTES = 32 << 10;
+
+    /** A larger entry gets an array of its own size. */
+    private static final int MAX_POOLED_BYTES = 256 << 10;
 
     /** The columns: the end of the encoding, and the two numbers of a {@link ReplicaLog.Slot}. */
     private static final int END = 0;
@@ -41,7 +43,7 @@ final class PackedEntries {
         this.array = pool.chunk(
                 needed > MAX_POOLED_BYTES
                         ? needed
-                        : ChunkPool.rounded(Math.clamp(logBytes / 2, needed, MAX_POOLED_BYTES)));
+                        : ChunkPool.rounded(Math.max(needed, (int) Math.min(logBytes / 2, USUAL_BYTES))));
     }
 
     boolean accepts(long entryTerm, Bytes encoding) {

@@ -35,9 +35,9 @@ final class RocksBlobs {
     private static final int MAX_QUEUED_TASKS = 4_096;
 
     /** The pause after a search for garbage, as a multiple of its duration. */
-private static final int SEARCH_PAUSE_FACTOR = 50;
+    private static final int SEARCH_PAUSE_FACTOR = 50;
 
-private static final long IDLE_SECONDS = 30;
+    private static final long IDLE_SECONDS = 30;
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
@@ -53,7 +53,7 @@ private static final long IDLE_SECONDS = 30;
             Thread.ofPlatform().daemon().name("store-blobs").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     private volatile boolean enabled;
-private long nextSearchNanos = System.nanoTime();
+    private long nextSearchNanos = System.nanoTime();
 
     /** The share of the files that RocksDB was last told to collect; negative while it writes none. */
     private volatile double collectedShare = -1;
@@ -83,7 +83,12 @@ private long nextSearchNanos = System.nanoTime();
 
     /** Called after each compaction, because only compactions find and remove garbage. */
     void compacted() {
-        if (enabled) { submit(() -> { adjust(); findGarbage(); }); }
+        if (enabled) {
+            submit(() -> {
+                adjust();
+                findGarbage();
+            });
+        }
     }
 
     /**
@@ -107,12 +112,14 @@ private long nextSearchNanos = System.nanoTime();
         return db.getLongProperty(family, "rocksdb.num-blob-files");
     }
 
-    private long bytes() throws RocksDBException { return db.getLongProperty(family, "rocksdb.live-blob-file-size"); }
+    private long bytes() throws RocksDBException {
+        return db.getLongProperty(family, "rocksdb.live-blob-file-size");
+    }
 
-private void adjust() throws RocksDBException {
+    private void adjust() throws RocksDBException {
         long files = files();
         long garbageBytes = db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");
-        
+
         boolean collects = garbageBytes > Math.max(MIN_GARBAGE_BYTES, bytes() / 2);
         // RocksDB rounds the number of files down.
         double share = collects ? Math.min(1, (Math.clamp(files / 4, 1, MAX_COLLECTED_FILES) + 0.5) / files) : 0;
@@ -134,15 +141,17 @@ private void adjust() throws RocksDBException {
      * Compacts all tables if they are smaller than the blobs. RocksDB schedules compactions by the size of the tables, so
      * it would rarely merge a few tombstones or references with the older references that they replace.
      */
-private void findGarbage() throws RocksDBException {
-long startNanos = System.nanoTime();
-if (collectedShare == 0 && startNanos - nextSearchNanos >= 0 && bytes() > db.getLongProperty(family, "rocksdb.live-sst-files-size")) {
-db.compactRange(family, null, null, compaction);
-nextSearchNanos = System.nanoTime() + SEARCH_PAUSE_FACTOR * (System.nanoTime() - startNanos);
-}
-}
+    private void findGarbage() throws RocksDBException {
+        long startNanos = System.nanoTime();
+        if (collectedShare == 0
+                && startNanos - nextSearchNanos >= 0
+                && bytes() > db.getLongProperty(family, "rocksdb.live-sst-files-size")) {
+            db.compactRange(family, null, null, compaction);
+            nextSearchNanos = System.nanoTime() + SEARCH_PAUSE_FACTOR * (System.nanoTime() - startNanos);
+        }
+    }
 
-private void submit(Task task) {
+    private void submit(Task task) {
         thread.execute(() -> guard.ifOpen(() -> {
             try {
                 if (!corrupted.getAsBoolean()) {

@@ -30,6 +30,9 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
     /** After a slow read the reader threads take over for this multiple of its duration. */
     private static final int BACKOFF_FACTOR = 10;
 
+    /** That much of a backoff is waived after a calm period, because a preempted read looks slow too. */
+    private static final long GRACE_NANOS = 100_000_000;
+
     private final ScriptEngine scripts;
     private final SubscriptionCounts counts;
     private final KeyValueStore store;
@@ -116,7 +119,7 @@ final class WorkerRedisEnvironment implements RedisEnvironment {
         } finally {
             long tookNanos = System.nanoTime() - startNanos;
             if (tookNanos > SLOW_READ_NANOS) {
-                notBeforeNanos = startNanos + BACKOFF_FACTOR * tookNanos;
+                notBeforeNanos = Math.max(notBeforeNanos, startNanos - GRACE_NANOS) + BACKOFF_FACTOR * tookNanos;
             }
         }
     }

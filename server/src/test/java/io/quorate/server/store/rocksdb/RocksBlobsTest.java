@@ -1,7 +1,5 @@
 package io.quorate.server.store.rocksdb;
 
-import io.quorate.server.store.StoreSamples;
-import static io.quorate.server.store.StoreSamples.content;
 import static io.quorate.server.store.StoreSamples.deleted;
 import static io.quorate.server.store.StoreSamples.install;
 import static io.quorate.server.store.StoreSamples.key;
@@ -19,6 +17,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
+import io.quorate.server.store.StoreSamples;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +92,8 @@ class RocksBlobsTest {
     }
 
     private void assertIntact(int partition) {
-        assertThat(StoreSamples.everything(store, partition).equals(StoreSamples.ofClients(expected(partition)))).isTrue();
+        assertThat(StoreSamples.everything(store, partition).equals(StoreSamples.ofClients(expected(partition))))
+                .isTrue();
     }
 
     /** Returns how many values would fit into the blob files. */
@@ -167,25 +167,29 @@ class RocksBlobsTest {
     }
 
     @Test
-void theSpaceOfDeletedValuesIsReclaimedAmongManySmallOnes() throws Exception {
-write(0, IntStream.range(0, 9_000), 100);
-fill(0, 8);
-Rocks.enableBlobs(store);
-fill(0, 40);
-Rocks.await(() -> store.stores().allMatch(each -> each.property("rocksdb.live-sst-files-size") < 1_000_000));
-store.close();
-store = RocksStore.open(directory, memory);
+    void theSpaceOfDeletedValuesIsReclaimedAmongManySmallOnes() throws Exception {
+        write(0, IntStream.range(0, 9_000), 100);
+        fill(0, 8);
+        Rocks.enableBlobs(store);
+        fill(0, 40);
+        Rocks.await(() -> store.stores().allMatch(each -> each.property("rocksdb.live-sst-files-size") < 1_000_000));
+        store.close();
+        store = RocksStore.open(directory, memory);
 
-for (int flush = 0; flush < FLUSHES; flush++) {
-store.write(meta(0, 0, ++index), IntStream.range(0, 40).mapToObj(number -> StoreSamples.delete("k%04d".formatted(number))).toList());
-store.sync();
-}
+        for (int flush = 0; flush < FLUSHES; flush++) {
+            store.write(
+                    meta(0, 0, ++index),
+                    IntStream.range(0, 40)
+                            .mapToObj(number -> StoreSamples.delete("k%04d".formatted(number)))
+                            .toList());
+            store.sync();
+        }
 
-Rocks.await(() -> storedValues() == 0);
-}
+        Rocks.await(() -> storedValues() == 0);
+    }
 
-@Test
-void sizeEstimatesIncludeBlobs() {
+    @Test
+    void sizeEstimatesIncludeBlobs() {
         Rocks.enableBlobs(store);
         fill(0, 200);
 
