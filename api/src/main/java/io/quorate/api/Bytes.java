@@ -61,7 +61,7 @@ public final class Bytes implements Comparable<Bytes> {
     /** Wraps {@code length} bytes of the array, starting at {@code offset}. The caller must not modify them afterwards. */
     public static Bytes wrap(byte[] array, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, array.length);
-        return length == 0 ? EMPTY : new Bytes(array, offset, length);
+        return new Bytes(array, offset, length);
     }
 
     /** Returns the UTF-8 encoding of the text. */
@@ -128,7 +128,7 @@ public final class Bytes implements Comparable<Bytes> {
     /** Like {@link #slice}, but without copying. The result keeps all of these bytes in memory; see {@link #compact}. */
     public Bytes view(int from, int to) {
         Objects.checkFromToIndex(from, to, size);
-        return from == to ? EMPTY : new Bytes(array, start + from, to - from);
+        return new Bytes(array, start + from, to - from);
     }
 
     /** Returns equal bytes that keep little else in memory: a copy, if these are a small part of their array. */

@@ -3,9 +3,11 @@ package io.quorate.core.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,21 @@ public record Arguments(List<Bytes> argv, int size) implements AtomicCommand {
 
     public Arguments(List<Bytes> argv) {
         this(argv, sizeOf(argv));
+    }
+
+    /** Returns an immutable list that is a single object, which {@link List#of} does only up to two elements. */
+    public static List<Bytes> listOf(Bytes name, Bytes key, Bytes value) {
+        return new AbstractList<>() {
+            @Override
+            public Bytes get(int index) {
+                return Objects.checkIndex(index, 3) == 0 ? name : index == 1 ? key : value;
+            }
+
+            @Override
+            public int size() {
+                return 3;
+            }
+        };
     }
 
     public int count() {

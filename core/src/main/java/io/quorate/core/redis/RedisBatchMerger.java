@@ -26,10 +26,10 @@ public final class RedisBatchMerger {
     public static final int MAX_PART_BYTES = 4 << 10;
 
     /** With fewer batches in flight, nothing waits. */
-    static final int BUSY_BATCHES = 16;
+    static final int BUSY_BATCHES = 12;
 
-    /** Nor do commands that are this many times as many as those in flight. */
-    static final int HELD_PER_SENT = 3;
+    /** Nor do batches that have this many commands on average. */
+    static final int ENOUGH_COMMANDS = 10;
 
     private static final long MAX_HOLD_MILLIS = 10;
 
@@ -104,7 +104,7 @@ public final class RedisBatchMerger {
         private int period;
 
         private int sentBatches;
-        private int sentCommands;
+
         private long flushes;
         private boolean isFlushScheduled;
 
@@ -135,7 +135,7 @@ public final class RedisBatchMerger {
         }
 
         private boolean isHolding() {
-            return this != unmerged && sentBatches >= BUSY_BATCHES && unsentCommands < HELD_PER_SENT * sentCommands;
+            return this != unmerged && sentBatches >= BUSY_BATCHES && unsentCommands < ENOUGH_COMMANDS * unsent.size();
         }
 
         private void startTimer(long flushesBefore) {
@@ -143,7 +143,6 @@ public final class RedisBatchMerger {
                 if (flushes == flushesBefore) {
                     period++;
                     sentBatches = 0;
-                    sentCommands = 0;
                     flush();
                 }
             });
@@ -152,7 +151,6 @@ public final class RedisBatchMerger {
         void answered(Part first) {
             if (first.period == period) {
                 sentBatches--;
-                sentCommands -= first.batchSize;
                 scheduleFlush();
             }
         }
@@ -171,7 +169,6 @@ public final class RedisBatchMerger {
                 first.last = first;
                 first.period = period;
                 sentBatches++;
-                sentCommands += first.batchSize;
                 unsentCommands -= first.batchSize;
                 List<AtomicCommand> batch = new ArrayList<>(first.batchSize);
                 for (Part part = first; part != null; part = part.next) {

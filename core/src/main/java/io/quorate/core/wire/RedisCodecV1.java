@@ -182,6 +182,9 @@ public final class RedisCodecV1 {
         if (count == 2) {
             return new Arguments(List.of(name, reader.shared(MAX)));
         }
+        if (count == 3) {
+            return new Arguments(Arguments.listOf(name, reader.shared(MAX), reader.shared(MAX)));
+        }
         Bytes[] argv = new Bytes[count];
         for (int index = 0; index < count; index++) {
             argv[index] = index == 0 ? name : reader.shared(MAX);

@@ -89,7 +89,7 @@ class RedisBatchMergerTest {
     @Test
     void enoughCommandsDoNotWait() {
         becomeBusy();
-        add(0, "b".repeat(RedisBatchMerger.HELD_PER_SENT * RedisBatchMerger.BUSY_BATCHES), WRITES);
+        add(0, "b".repeat(RedisBatchMerger.ENOUGH_COMMANDS), WRITES);
         assertThat(flush()).hasSize(1);
     }
 

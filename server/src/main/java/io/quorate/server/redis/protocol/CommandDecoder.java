@@ -1,6 +1,7 @@
 package io.quorate.server.redis.protocol;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -319,9 +320,11 @@ public final class CommandDecoder {
     }
 
     private List<Bytes> takeArguments() {
-        List<Bytes> taken = args.size() == 2
-                ? List.of(args.get(0), args.get(1))
-                : Arrays.asList(args.toArray(new Bytes[args.size()]));
+        List<Bytes> taken = switch (args.size()) {
+            case 2 -> List.of(args.get(0), args.get(1));
+            case 3 -> Arguments.listOf(args.get(0), args.get(1), args.get(2));
+            default -> Arrays.asList(args.toArray(new Bytes[args.size()]));
+        };
         if (args.size() > MAX_REUSED_ARGUMENTS) {
             args = new ArrayList<>();
         }
