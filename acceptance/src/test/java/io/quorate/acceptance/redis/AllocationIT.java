@@ -62,6 +62,7 @@ class AllocationIT {
         return (double) least / (PIPELINES * DEPTH);
     }
 
+    @SuppressWarnings("BanJNDI") // The address comes from a child process.
     private static JMXConnector connect(long pid) throws Exception {
         VirtualMachine server = VirtualMachine.attach(Long.toString(pid));
         try {

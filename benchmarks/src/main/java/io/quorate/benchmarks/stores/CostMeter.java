@@ -38,6 +38,7 @@ final class CostMeter implements MeasurementListener, AutoCloseable {
     private Totals end;
 
     /** Attaches to a JVM that was started with {@link #javaOptions}. */
+    @SuppressWarnings("BanJNDI") // The address comes from a child process.
     CostMeter(Workspace workspace, long pid) throws IOException {
         this.pid = pid;
         this.gcLog = gcLog(workspace);

@@ -40,8 +40,6 @@ public final class Telemetry implements AutoCloseable {
     /** The labels of a request timer. Their cardinality is bounded, because they never contain a key. */
     private record Request(String route, String method, int status) {}
 
-    /** The labels of a command timer. */
-
     /** @param software exported as {@code quorate_build_info} */
     public Telemetry(Software software) {
         this(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), Tags.empty(), new AtomicBoolean());
