@@ -36,7 +36,7 @@ import javax.net.ssl.SSLContext;
  * <p>Not thread-safe.
  */
 public final class QuorateClientBuilder {
-    /** The default for {@link #deadline}. */
+    /** The default for {@link #deadline}. A call that sends more than 8 MiB has 30 seconds by default. */
     public static final Duration DEADLINE = Duration.ofSeconds(5);
 
     /** The maximum deadline. It is well below the ten minutes for which a cluster retains idempotency keys. */
@@ -86,6 +86,7 @@ public final class QuorateClientBuilder {
     private boolean fixed;
     private String region = "";
     private Duration deadline = DEADLINE;
+    private Duration largeValueExtension = Duration.ofSeconds(25);
     private Duration attemptTimeout = ATTEMPT_TIMEOUT;
     private Duration connectTimeout = CONNECT_TIMEOUT;
     private int maxInFlight = MAX_IN_FLIGHT;
@@ -156,6 +157,7 @@ public final class QuorateClientBuilder {
     /** Sets the timeout of a call, including all its retries: 1 ms to {@link #MAX_DEADLINE}. */
     public QuorateClientBuilder deadline(Duration time) {
         deadline = inRange("deadline", time);
+        largeValueExtension = Duration.ZERO;
         return this;
     }
 
@@ -258,6 +260,7 @@ public final class QuorateClientBuilder {
         }
         ClientSettings settings = new ClientSettings(
                 deadline,
+                largeValueExtension,
                 attemptTimeout,
                 connectTimeout,
                 maxInFlight,

@@ -42,11 +42,9 @@ class LargeValuesIT {
     private final ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("large-values", "--partitions", "4");
     private final ContractClient http = new ContractClient(cluster);
     private final Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), 60_000);
-    private final QuorateClient client = QuorateClient.builder()
-            .address(cluster.address("c1"))
-            .deadline(Duration.ofSeconds(25))
-            .attemptTimeout(Duration.ofSeconds(25))
-            .build();
+    private final QuorateClient client =
+            QuorateClient.builder().address(cluster.address("c1")).build();
+
     private final byte[] content = new byte[BYTES];
     private final Value value;
 

@@ -51,7 +51,8 @@ final class RetryLoop {
         }
     }
 
-    private <T> T attempt(Bytes key, Retryable<T> call, Deadline deadline) throws InterruptedException {
+    private <T> T attempt(Bytes key, Retryable<T> call, Deadline initial) throws InterruptedException {
+        Deadline deadline = initial;
         Rotation rotation = new Rotation();
         int offset = call.isForAnyReplica() ? roundRobin.getAndIncrement() : 0;
         int failures = 0;
@@ -66,7 +67,11 @@ final class RetryLoop {
             } else {
                 workers = ((Candidates.Known) candidates)
                         .rotated(offset, call.isForAnyReplica() ? settings.region() : "");
-                reply = send(rotation.next(workers), call, deadline);
+                WireRequest request = call.request();
+                if (isLarge(request)) {
+                    deadline = Deadline.in(settings.largeValueExtension(), initial.atNanos());
+                }
+                reply = send(rotation.next(workers), call, request, deadline);
             }
             Optional<T> result = call.onReply(reply);
             if (result.isPresent()) {
@@ -90,12 +95,15 @@ final class RetryLoop {
                 && deadline.remainingMillis(timing.nanoTime()) > 0;
     }
 
-    private WireReply send(KnownWorker worker, Retryable<?> call, Deadline deadline) throws InterruptedException {
+    private static boolean isLarge(WireRequest request) {
+        return request.body().orElse(Bytes.EMPTY).length() > BatchRequests.MAX_BODY_BYTES;
+    }
+
+    private WireReply send(KnownWorker worker, Retryable<?> call, WireRequest request, Deadline deadline)
+            throws InterruptedException {
         long remainingMillis = Math.max(1, deadline.remainingMillis(timing.nanoTime()));
-        WireRequest request = call.request();
         // A large value would be just as slow on another worker.
-        boolean isLarge = request.body().orElse(Bytes.EMPTY).length() > BatchRequests.MAX_BODY_BYTES;
-        long timeoutMillis = call.isLongRunning() || isLarge
+        long timeoutMillis = call.isLongRunning() || isLarge(request)
                 ? remainingMillis
                 : Math.min(settings.attemptTimeout().toMillis(), remainingMillis);
         WireReply reply;

@@ -110,6 +110,7 @@ class RetryLoopTest {
     private <T> T run(Retryable<T> call) {
         ClientSettings settings = new ClientSettings(
                 DEADLINE,
+                Duration.ZERO,
                 Duration.ofMillis(attemptLimitMillis),
                 Duration.ofSeconds(1),
                 8,

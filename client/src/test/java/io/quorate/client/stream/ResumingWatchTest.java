@@ -115,6 +115,7 @@ class ResumingWatchTest {
     private ResumingWatch run(WatchOptions options) {
         ClientSettings settings = new ClientSettings(
                 Duration.ofSeconds(5),
+                Duration.ZERO,
                 Duration.ofMillis(2_500),
                 Duration.ofSeconds(1),
                 8,
