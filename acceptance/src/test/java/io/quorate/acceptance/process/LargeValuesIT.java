@@ -12,6 +12,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.client.ListOptions;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.ReadResult;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
@@ -42,8 +43,7 @@ class LargeValuesIT {
     private final ClusterUnderTest cluster = ClusterUnderTest.inOneProcess("large-values", "--partitions", "4");
     private final ContractClient http = new ContractClient(cluster);
     private final Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), 60_000);
-    private final QuorateClient client =
-            QuorateClient.builder().address(cluster.address("c1")).build();
+    private final QuorateClient client = connect();
 
     private final byte[] content = new byte[BYTES];
     private final Value value;
@@ -51,6 +51,13 @@ class LargeValuesIT {
     LargeValuesIT() {
         new Random(1).nextBytes(content);
         value = Value.raw(Bytes.wrap(content), "image/x");
+    }
+
+    /** The default deadlines must suffice at full size. The smaller size runs beside other tests. */
+    private QuorateClient connect() {
+        QuorateClientBuilder builder = QuorateClient.builder().address(cluster.address("c1"));
+        Duration generous = Duration.ofSeconds(25);
+        return (BYTES == 64 << 20 ? builder : builder.deadline(generous).attemptTimeout(generous)).build();
     }
 
     @AfterAll
@@ -139,6 +146,16 @@ class LargeValuesIT {
         Path file = directory.resolve("value");
         quorate("get", "copy:string", "--file", file.toString());
         assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).isEqualTo(-1);
+    }
+
+    @Test
+    void aFolderIsImportedAgain(@TempDir Path directory) {
+        client.put(Bytes.utf8("folder"), value).orThrow();
+        String folder = directory.resolve("all").toString();
+        quorate("export", "--folder", folder, "--prefix", "folder");
+        assertThat(redis.del("folder")).isOne();
+        quorate("import", "--folder", folder);
+        assertHolds("folder", value);
     }
 
     private void quorate(String... arguments) {

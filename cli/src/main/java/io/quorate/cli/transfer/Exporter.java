@@ -3,6 +3,7 @@ package io.quorate.cli.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.cli.Printable;
@@ -14,6 +15,7 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.ReadResult;
 import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
@@ -76,11 +78,13 @@ public final class Exporter {
             }
         }
         if (omitted > 0) {
-            throw new InvalidTransferException("The export is incomplete: it lacks " + omitted + " of the collections ("
-                    + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "") + "), because "
-                    + (target.holdsCollections()
-                            ? "they kept changing while they were read. Pause their writers, or use a backup."
-                            : "a directory holds only strings of up to 1 MiB. Export to a file."));
+            throw new InvalidTransferException(
+                    "The export is incomplete: it lacks " + omitted + " of the collections ("
+                            + String.join(", ", omittedKeys) + (omitted > omittedKeys.size() ? ", …" : "")
+                            + "), because "
+                            + (target.holdsCollections()
+                                    ? "they kept changing while they were read. Pause their writers, or use a backup."
+                                    : "a directory holds only strings of up to 64 MiB that do not change meanwhile. Export to a file."));
         }
         target.finish();
         progress.accept(keys);
@@ -103,7 +107,11 @@ public final class Exporter {
                 .map(KeyedRecord::key)
                 .toList();
         if (!target.holdsCollections()) {
-            collections.forEach(this::omit);
+            for (KeyedRecord each : page) {
+                if (collections.contains(each.key())) {
+                    writeLargeString(client, each, target);
+                }
+            }
             return;
         }
         Iterator<CollectionRead> reads = collections.stream()
@@ -124,6 +132,29 @@ public final class Exporter {
                 case CollectionRead.Failed(Refusal why) -> throw RequestFailedException.of(why);
             }
         }
+    }
+
+    /** Omits any other collection, and a string that has changed, because only the listing has its exact expiry. */
+    private void writeLargeString(QuorateClient client, KeyedRecord listed, ExportTarget target)
+            throws RequestFailedException, IOException {
+        if (!fitsOneRead(listed.record())) {
+            omit(listed.key());
+            return;
+        }
+        switch (client.get(listed.key())) {
+            case ReadResult.Found found
+            when found.revision().equals(listed.record().revision()) ->
+                writeStrings(
+                        List.of(new KeyedRecord(listed.key(), listed.record().withValue(found.value()))), target);
+            case ReadResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
+            default -> omit(listed.key());
+        }
+    }
+
+    private static boolean fitsOneRead(Record record) {
+        return CollectionSummary.of(record.value())
+                .filter(summary -> summary.type().equals("string") && summary.length() <= Limits.MAX_LARGE_VALUE_BYTES)
+                .isPresent();
     }
 
     /** Exports the string that has replaced a listed collection, if there is one. */

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
 import io.quorate.api.Problem;
+import io.quorate.api.Value;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.Refusal;
@@ -93,6 +96,17 @@ class RetryLoopTest {
         }
     }
 
+    @Test
+    void onlyALargeValueExtendsTheDeadline() {
+        script.add(APPLIED);
+        for (int bytes : List.of(1, 9 << 20)) {
+            Value value = Value.raw(Bytes.wrap(new byte[bytes]), Value.OCTET_STREAM);
+            run(RetryableWrite.of(
+                    KeyRequests.write(new Command.Put(KEY, value, Condition.ALWAYS, Lifetime.FOREVER)), "name"));
+        }
+        assertThat(sent).map(Sent::timeoutMillis).containsExactly(2_500L, 30_000L);
+    }
+
     private static KnownWorker worker(String id) {
         return new KnownWorker(
                 Optional.of(id), Address.parse("http://" + id + ":1").orElseThrow());
@@ -110,7 +124,7 @@ class RetryLoopTest {
     private <T> T run(Retryable<T> call) {
         ClientSettings settings = new ClientSettings(
                 DEADLINE,
-                Duration.ZERO,
+                Duration.ofSeconds(25),
                 Duration.ofMillis(attemptLimitMillis),
                 Duration.ofSeconds(1),
                 8,

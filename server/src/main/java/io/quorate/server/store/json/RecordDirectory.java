@@ -20,9 +20,6 @@ public record RecordDirectory(Path root) {
 
     private static final int MAX_OPEN_FILES = 256;
 
-    /** No valid record needs a larger file, even if every byte is escaped. */
-    private static final int MAX_FILE_BYTES = 8 << 20;
-
     /** The result of reading one file. */
     public sealed interface Content {
         record Found(KeyedRecord record) implements Content {}
@@ -68,8 +65,8 @@ public record RecordDirectory(Path root) {
         if (!Files.isRegularFile(file)) {
             return new Content.Malformed("not a regular file");
         }
-        if (Files.size(file) > MAX_FILE_BYTES) {
-            return new Content.Malformed("the file exceeds " + MAX_FILE_BYTES + " bytes");
+        if (Files.size(file) > JsonRecords.MAX_FILE_BYTES) {
+            return new Content.Malformed("the file exceeds " + JsonRecords.MAX_FILE_BYTES + " bytes");
         }
         Bytes content = Bytes.wrap(Files.readAllBytes(file));
         try {
