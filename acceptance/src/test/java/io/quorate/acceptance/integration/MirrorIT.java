@@ -8,6 +8,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
@@ -63,6 +64,7 @@ class MirrorIT {
             assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
 
             assertMarkersAreCopiedWithAPrefix(a, b, programs, mirror);
+            assertLargeStringsAreCopiedBothWays(a, b, programs, mirror);
             assertCollectionsAreCopiedOnlyOneWay(a, b, programs, mirror);
 
             here.kill("w1");
@@ -93,6 +95,24 @@ class MirrorIT {
         assertThat(b.list(ListOptions.of("{redis:")).stream()
                         .map(each -> each.key().toString()))
                 .containsExactly("{redis:1}", "{redis:1}jobs:1", "{redis:2}jobs:1", "{redis:3}jobs:1", "{redis:3}own");
+    }
+
+    private static void assertLargeStringsAreCopiedBothWays(
+            QuorateClient a, QuorateClient b, Programs programs, String bothWays) throws IOException {
+        Bytes key = Bytes.utf8("large");
+        String once = bothWays + " --once --prefix large --state large";
+        for (QuorateClient source : List.of(a, b)) {
+            Value value = Value.json((source.equals(a) ? "a" : "b").repeat(1_100_000));
+            Revision written = source.put(key, value).orThrow().revision();
+            assertThat(programs.run(Programs.words(once))).contains("up to date");
+            assertThat((source.equals(a) ? b : a)
+                            .get(key)
+                            .orThrow()
+                            .orElseThrow()
+                            .value())
+                    .isEqualTo(value);
+            assertThat(source.get(key).orThrow().orElseThrow().revision()).isEqualTo(written);
+        }
     }
 
     private static void assertCollectionsAreCopiedOnlyOneWay(

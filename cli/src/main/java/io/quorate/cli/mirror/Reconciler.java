@@ -60,8 +60,8 @@ final class Reconciler {
      * @param staleCollections receives the keys that need {@link #copyCollection}
      */
     List<Bytes> reconcile(List<Bytes> keys, Consumer<Bytes> staleCollections) throws RequestFailedException {
-        List<Optional<Record>> allFrom = from.read(keys);
-        List<Optional<Record>> allTo = to.read(keys);
+        List<Optional<Record>> allFrom = bothWays ? LargeStrings.read(from, keys) : from.read(keys);
+        List<Optional<Record>> allTo = bothWays ? LargeStrings.read(to, keys) : to.read(keys);
         long aheadMillis = aheadMillis(allFrom, allTo);
         Map<Bytes, CommonAncestor> updates = new HashMap<>();
         List<Step> steps = new ArrayList<>();
@@ -122,7 +122,7 @@ final class Reconciler {
                     Problem.BAD_REQUEST,
                     "A two-way mirror cannot replicate Redis collections, because the last write would discard the other"
                             + " cluster's changes to all elements. Mirror one way, or choose a --prefix without"
-                            + " collections. A string of more than 1 MiB counts as one.");
+                            + " collections.");
         }
         return !base.isUnchanged(Side.FROM, CommonAncestor.revisionOf(atFrom))
                 || !base.isUnchanged(Side.TO, CommonAncestor.revisionOf(atTo));
@@ -238,8 +238,10 @@ final class Reconciler {
                         .filter(copy -> copy.version().isPresent())
                         .map(Site.Copy::key)
                         .toList());
-        Iterator<Optional<Revision>> written = target.pick(from, to)
-                .write(steps.stream().map(Step::copy).toList())
+        Iterator<Optional<Revision>> written = LargeStrings.write(
+                        target.pick(to, from),
+                        target.pick(from, to),
+                        steps.stream().map(Step::copy).toList())
                 .iterator();
         Map<Bytes, CommonAncestor> base = new HashMap<>();
         List<Bytes> conflicts = new ArrayList<>();

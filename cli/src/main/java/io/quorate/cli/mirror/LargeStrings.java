@@ -1,0 +1,110 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
+import io.quorate.api.Element;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.collection.CollectionRead;
+import io.quorate.cli.collection.ElementSpool;
+import io.quorate.client.Refusal;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a two-way mirror treat a string of more than 1 MiB like any other. A digest stands for its value while the two
+ * sides are compared, and its chunks are copied only if it wins.
+ */
+final class LargeStrings {
+    /** No client can store this content type. */
+    private static final String DIGEST = "\0digest";
+
+    private LargeStrings() {}
+
+    /** Like {@link Site#read}, with digests. */
+    static List<Optional<Record>> read(Site site, List<Bytes> keys) throws RequestFailedException {
+        List<Optional<Record>> records = new ArrayList<>(site.read(keys));
+        for (int index = 0; index < keys.size(); index++) {
+            Optional<Record> large = records.get(index)
+                    .filter(record -> CollectionSummary.of(record.value())
+                            .filter(summary -> summary.type().equals("string"))
+                            .isPresent());
+            if (large.isPresent()) {
+                // A version that has been replaced equals no other, and can be neither copied nor overwritten.
+                try (ElementSpool chunks = chunks(site, keys.get(index), large.get())) {
+                    Bytes digest = chunks == null ? Bytes.utf8(UUID.randomUUID().toString()) : digest(chunks);
+                    records.set(index, Optional.of(large.get().withValue(Value.raw(digest, DIGEST))));
+                }
+            }
+        }
+        return records;
+    }
+
+    /** Like {@link Site#write}, with the source's strings in place of their digests. */
+    static List<Optional<Revision>> write(Site source, Site target, List<Site.Copy> copies)
+            throws RequestFailedException {
+        List<Site.Copy> small = copies.stream().filter(copy -> !isDigest(copy)).toList();
+        List<Optional<Revision>> written = new ArrayList<>(small.isEmpty() ? List.of() : target.write(small));
+        for (int index = 0; index < copies.size(); index++) {
+            Site.Copy copy = copies.get(index);
+            if (isDigest(copy)) {
+                try (ElementSpool chunks =
+                        chunks(source, copy.key(), copy.version().orElseThrow())) {
+                    written.add(index, chunks == null ? Optional.empty() : target.writeCollection(copy, chunks));
+                }
+            }
+        }
+        return written;
+    }
+
+    private static boolean isDigest(Site.Copy copy) {
+        return copy.version()
+                .filter(record -> record.value().contentType().equals(DIGEST))
+                .isPresent();
+    }
+
+    /** Returns null if the key no longer has this version. */
+    private static @Nullable ElementSpool chunks(Site site, Bytes key, Record version) throws RequestFailedException {
+        CollectionRead read = site.readCollection(key);
+        if (read instanceof CollectionRead.Failed(Refusal why) && !why.is(Problem.BAD_REQUEST)) {
+            throw RequestFailedException.of(why);
+        }
+        if (read instanceof CollectionRead.Complete(Record record, ElementSpool elements)) {
+            if (record.revision().equals(version.revision())) {
+                return elements;
+            }
+            elements.close();
+        }
+        return null;
+    }
+
+    /** Ignores the zeros at the end of a chunk, which a copy need not store. */
+    private static Bytes digest(ElementSpool elements) {
+        MessageDigest digest;
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+        for (Element element : elements) {
+            Bytes bytes = element.parts().getLast();
+            int end = bytes.length();
+            while (end > 0 && bytes.at(end - 1) == 0) {
+                end--;
+            }
+            if (end > 0 || element.kind() != Element.Kind.CHUNK) {
+                Bytes.utf8(element.parts().getFirst() + " " + end + " ").addTo(digest);
+                bytes.view(0, end).addTo(digest);
+            }
+        }
+        return Bytes.wrap(digest.digest());
+    }
+}
