@@ -171,17 +171,29 @@ function kv(key, parameters) {
 export async function write(key, value, options) {
   const { replaces, contentType, worker, explain } = options;
   const started = performance.now();
-  const ttl = options.ttl || (replaces?.expiresAt && `${Math.max(1, replaces.expiresAt - Date.now())}ms`);
+  const ttl = ttlOf(options);
   const response = await ask(kv(key, { worker, explain, ttl, raw: Boolean(contentType) }), {
     method: "PUT",
     headers: {
       ...(contentType ? { "Content-Type": contentType } : JSON_TYPE),
-      ...(replaces ? { "If-Match": `"${replaces.revision}"` } : { "If-None-Match": "*" }),
+      ...conditionOf(replaces),
     },
     body: contentType ? value : JSON.stringify({ value }),
   });
   const created = response.status === 201;
   return { ...(await response.json()), created, asked: asked(response), millis: performance.now() - started };
+}
+
+const ttlOf = ({ ttl, replaces }) => ttl || (replaces?.expiresAt && `${Math.max(1, replaces.expiresAt - Date.now())}ms`);
+const conditionOf = (replaces) => (replaces ? { "If-Match": `"${replaces.revision}"` } : { "If-None-Match": "*" });
+
+/** Sends a part of an upload. Only the last one has options, which are those of {@link write}. */
+export async function writePart(key, upload, part, elements, options) {
+  await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ upload, part, more: !options, ttl: options && ttlOf(options) })}`, {
+    method: "PUT",
+    headers: { ...JSON_TYPE, ...(options && conditionOf(options.replaces)) },
+    body: JSON.stringify({ elements }),
+  });
 }
 
 /** Reads a key from a worker, with who answered and how. */

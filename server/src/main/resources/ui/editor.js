@@ -1,13 +1,17 @@
 /** Edits a string value. A write applies only to the revision that the user has seen. */
 
 import { html, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { CONDITION_FAILED, previewOf, Problem, readIfPresent, write } from "./api.js";
+import { CONDITION_FAILED, previewOf, Problem, readIfPresent, write, writePart } from "./api.js";
 import { bytesOf, fromHex, isPlainText, textOf, toHex } from "./bytes.js";
 import { byteSize } from "./format.js";
 import { Failure, Field, Results, useRequest } from "./parts.js";
 import { Value } from "./value.js";
 
-const MAX_VALUE_BYTES = 1 << 20;
+const MAX_VALUE_BYTES = 64 << 20;
+
+/** A longer value is sent in parts of this size. */
+const PART_BYTES = 1 << 20;
+const CHUNK_BYTES = 16 << 10;
 
 /** A larger binary value can only be replaced by a file. */
 const MAX_HEX_BYTES = 64 << 10;
@@ -63,7 +67,8 @@ export function Editor({ name, base, onDone }) {
       throw invalid("A content type consists of printable ASCII characters.");
     }
     try {
-      await write(name, contentType ? mine : textOf(mine), { replaces: replaced, contentType, ttl: ttl.trim() });
+      const options = { replaces: replaced, contentType, ttl: ttl.trim() };
+      await (mine.length > PART_BYTES ? writeInParts(name, mine, options) : write(name, contentType ? mine : textOf(mine), options));
       onDone(true);
     } catch (problem) {
       if (/** @type {Problem} */ (problem).status !== CONDITION_FAILED) {
@@ -76,7 +81,7 @@ export function Editor({ name, base, onDone }) {
   const upload = (/** @type {{ target: HTMLInputElement }} */ { target }) => run(async () => {
     const file = target.files?.[0];
     if (file && file.size > MAX_VALUE_BYTES) {
-      throw invalid(`${file.name} has ${byteSize(file.size)}, but the console uploads at most ${byteSize(MAX_VALUE_BYTES)}. Use quorate put --file.`);
+      throw invalid(`${file.name} has ${byteSize(file.size)}, but a value has at most ${byteSize(MAX_VALUE_BYTES)}.`);
     } else if (file) {
       const bytes = new Uint8Array(await file.arrayBuffer());
       setDraft({ ...draft, file: { name: file.name, type: file.type || "application/octet-stream", bytes } });
@@ -130,4 +135,22 @@ function Conflict({ theirs, mine }) {
       <div><h3>Yours</h3><${Value} bytes=${mine} label="Your version" /></div>
     </div>
   </div>`;
+}
+
+/**
+ * @param {import("./route.js").Key} name
+ * @param {Uint8Array} bytes
+ * @param {{ contentType: string | null }} options as for {@link write}
+ */
+async function writeInParts(name, bytes, options) {
+  const upload = crypto.getRandomValues(new BigUint64Array(1))[0].toString(16).padStart(16, "0");
+  for (let from = 0; from < bytes.length; from += PART_BYTES) {
+    const to = Math.min(bytes.length, from + PART_BYTES);
+    /** @type {object[]} */
+    const elements = from === 0 ? [{ length: bytes.length, contentType: options.contentType ?? "" }] : [];
+    for (let offset = from; offset < to; offset += CHUNK_BYTES) {
+      elements.push({ offset, bytesBase64: btoa(String.fromCharCode(...bytes.subarray(offset, offset + CHUNK_BYTES))) });
+    }
+    await writePart(name, upload, from / PART_BYTES, elements, to === bytes.length ? options : undefined);
+  }
 }

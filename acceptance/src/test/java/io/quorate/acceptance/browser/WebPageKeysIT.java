@@ -248,6 +248,22 @@ class WebPageKeysIT {
     }
 
     @Test
+    void aLargeFileIsUploadedInParts() throws IOException {
+        byte[] content = new byte[2_500_000];
+        new Random(2).nextBytes(content);
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=uploaded")) {
+            Locator key = card(page, "Key");
+            button(key, "Create").click();
+            field(key, "Upload a file").setInputFiles(new FilePayload("b.png", "image/png", content));
+            assertThat(key).containsText("From b.png");
+            button(key, "Save").click();
+            Path file =
+                    page.waitForDownload(() -> button(key, "Download").click()).path();
+            assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void aLargeStringIsDownloadedAndALargeElementIsCut() throws IOException {
         byte[] content = new byte[3 << 20];
         new Random(1).nextBytes(content);

@@ -171,6 +171,7 @@ public final class ControllerHttp {
                 put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
                 delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
                 getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::elements)),
+                put("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
                 getWithoutHead("/ui/api/watch", AUTHENTICATED, this::watch));
     }
 

@@ -14,6 +14,7 @@ import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.exchange.UriCoding;
 import io.quorate.server.http.kv.CollectionHandler;
 import io.quorate.server.http.kv.CollectionReads;
+import io.quorate.server.http.kv.CollectionWrites;
 import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.KvPrefixHandler;
 import io.quorate.server.http.kv.Representations;
@@ -80,6 +81,17 @@ final class UiKvHandler {
         RequestKeys.of(path, CollectionHandler.PREFIX);
         exchange.query(CollectionReads.PARAMETERS);
         send(exchange, exchange.withQuery(path), Bytes.EMPTY, candidates(service, Optional.empty()));
+    }
+
+    /** The console uploads a large file in parts, because a controller has little memory. */
+    void putElements(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        String path = exchange.path().substring("/ui/api".length());
+        RequestKeys.of(path, CollectionHandler.PREFIX);
+        exchange.query(CollectionWrites.PARAMETERS);
+        exchange.readBody(
+                settings.maxJsonBodyBytes(),
+                body -> send(exchange, exchange.withQuery(path), body, candidates(service, Optional.empty())));
     }
 
     void delete(Exchange exchange) {

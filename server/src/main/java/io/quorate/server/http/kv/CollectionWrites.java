@@ -37,9 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code PUT /collections/{key}}: replaces a key with a collection. A large one is sent in numbered parts, which are
  * assembled under {@link StagingKeys} and take the key's place with the last part.
  */
-final class CollectionWrites {
+public final class CollectionWrites {
 
-    private static final List<String> PARAMETERS =
+    public static final List<String> PARAMETERS =
             List.of(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
     private static final int MAX_PARTS = 999_999_999;
 
