@@ -3,6 +3,7 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.MixedReleaseCluster;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
@@ -156,6 +157,33 @@ class LargeValuesIT {
         assertThat(redis.del("folder")).isOne();
         quorate("import", "--folder", folder);
         assertHolds("folder", value);
+    }
+
+    @Test
+    void aReleasedClientGetsAnErrorInPlaceOfASummary(@TempDir Path directory) throws Exception {
+        Path output = directory.resolve("output");
+        Process program = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        MixedReleaseCluster.released(System.getProperty("quorate.release", "7bc4e7f2"))
+                                + "/lib/*:target/test-classes",
+                        ReleasedClient.class.getName(),
+                        cluster.address("c1"),
+                        output.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
+        try {
+            int code = program.waitFor();
+            assertThat(code).as(Files.readString(directory.resolve("log"))).isZero();
+        } finally {
+            program.destroyForcibly();
+        }
+
+        assertThat(Files.readAllLines(output))
+                .hasSize(6)
+                .allMatch(line -> line.contains("value-too-large") || line.contains("Upgrade the Java client"));
     }
 
     private void quorate(String... arguments) {

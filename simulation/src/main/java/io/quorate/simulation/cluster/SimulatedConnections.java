@@ -14,11 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Merges the Redis requests of a worker's clients, as its Redis server does. Lives as long as the worker's process. */
 final class SimulatedConnections {
     private final WorkerCore core;
-    private final SimulatedWorker worker;
+    private final Supplier<Now> clock;
+    private final RedisBatchMerger.Scheduler timers;
     private final BiConsumer<Long, ClientReply> clients;
     private final List<Runnable> flushes = new ArrayList<>();
     private final RedisBatchMerger merger = new RedisBatchMerger(this::schedule);
@@ -26,14 +28,19 @@ final class SimulatedConnections {
     /** A batch has the ID of its first part, which its outcome always ends. So no ID is used twice. */
     private final Map<Long, Request> sent = new HashMap<>();
 
-    SimulatedConnections(WorkerCore core, SimulatedWorker worker, BiConsumer<Long, ClientReply> clients) {
+    SimulatedConnections(
+            WorkerCore core,
+            Supplier<Now> clock,
+            RedisBatchMerger.Scheduler timers,
+            BiConsumer<Long, ClientReply> clients) {
         this.core = core;
-        this.worker = worker;
+        this.clock = clock;
+        this.timers = timers;
         this.clients = clients;
     }
 
     void request(long id, ClientRequest request, long timeoutNanos) {
-        long deadlineNanos = worker.now().monotonicNanos() + timeoutNanos;
+        long deadlineNanos = clock.get().monotonicNanos() + timeoutNanos;
         if (request instanceof ClientRequest.Redis(RedisBatch batch)
                 && !batch.spansPartitions()
                 && batch.scripts().isEmpty()
@@ -44,7 +51,7 @@ final class SimulatedConnections {
                     batch.atomicCommands().size(),
                     new RedisBatchMerger.Kind(batch.database(), batch.writes(), Caller.ANONYMOUS));
         } else {
-            core.request(id, request, deadlineNanos, worker.now());
+            core.request(id, request, deadlineNanos, clock.get());
         }
     }
 
@@ -52,7 +59,7 @@ final class SimulatedConnections {
         if (millis == 0) {
             flushes.add(step);
         } else {
-            worker.whileAlive(millis * Now.NANOS_PER_MILLI, () -> worker.submit(_ -> step.run()));
+            timers.after(millis, step);
         }
     }
 
@@ -102,8 +109,8 @@ final class SimulatedConnections {
             core.request(
                     id,
                     new ClientRequest.Redis(own.with(batch)),
-                    worker.now().monotonicNanos() + timeoutNanos,
-                    worker.now());
+                    clock.get().monotonicNanos() + timeoutNanos,
+                    clock.get());
         }
 
         @Override

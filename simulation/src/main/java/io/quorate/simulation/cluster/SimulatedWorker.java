@@ -194,7 +194,11 @@ public final class SimulatedWorker {
                 this::disk,
                 () -> (cluster.hasRedisClients() || cluster.hasQueues())
                         && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
-        connections = new SimulatedConnections(core, this, this::respond);
+        connections = new SimulatedConnections(
+                core,
+                this::now,
+                (millis, step) -> whileAlive(millis * Now.NANOS_PER_MILLI, () -> submit(_ -> step.run())),
+                this::respond);
         cluster.network.connect(id, this::receive);
         cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {

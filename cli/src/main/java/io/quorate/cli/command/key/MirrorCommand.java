@@ -16,11 +16,14 @@ import io.quorate.cli.mirror.Mirror;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.Refusal;
+import io.quorate.client.RetryPolicy;
 import io.quorate.server.peer.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +41,14 @@ import picocli.CommandLine.Option;
             "Copies get new revisions, so the fencing tokens of locks can be lower than in the source."
         })
 public final class MirrorCommand extends RemoteCommand {
+
+    /** Enough for the largest element of a collection. */
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
+
+    /** Outlasts a failover, but reports an unavailable cluster long before the deadline. */
+    private static final RetryPolicy RETRIES =
+            (failures, _) -> failures < 20 ? Optional.of(Duration.ofMillis(500)) : Optional.empty();
+
     private static final long POLL_MILLIS = 200;
     private static final int POLLS_PER_LINE = 25;
 
@@ -148,7 +159,8 @@ public final class MirrorCommand extends RemoteCommand {
                         .client(
                                 cluster,
                                 builder -> builder.attemptTimeout(BulkClient.ATTEMPT_TIMEOUT)
-                                        .deadline(BulkClient.ATTEMPT_TIMEOUT)));
+                                        .deadline(DEADLINE)
+                                        .retryPolicy(RETRIES)));
     }
 
     private void reportProgress(Mirror mirror, Output out) throws RequestFailedException {

@@ -39,6 +39,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The controller's HTTP server, including the web UI. It runs on the controller's event loop, where it calls the services
@@ -108,7 +109,8 @@ public final class ControllerHttp {
         this.context = context;
         this.service = service;
         this.probes = new Probes(settings.certificates(), scrape);
-        Dispatcher table = new Dispatcher(routes());
+        Dispatcher table = new Dispatcher(
+                Stream.concat(routes().stream(), consoleRoutes().stream()).toList());
         var memory = new ClientMemory(CLIENT_MEMORY_BYTES, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
     }
@@ -156,7 +158,11 @@ public final class ControllerHttp {
                         exchange -> probes.ready(exchange, service.status().checks())),
                 get("/rolloutz", NONE, this::rollout),
                 get("/metrics", MONITOR, probes::metrics),
-                get("/openapi.json", NONE, new OpenApi("controller")::handle),
+                get("/openapi.json", NONE, new OpenApi("controller")::handle));
+    }
+
+    private List<Route> consoleRoutes() {
+        return List.of(
                 post("/ui/api/sign-in", NONE, active(login::signIn)),
                 post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
                 get("/ui/api/whoami", AUTHENTICATED, access::whoAmI),

@@ -138,6 +138,14 @@ public final class KvPrefixHandler {
         scan.records()
                 .forEach(each ->
                         delimiters.group(prefix, each.key()).ifPresentOrElse(groups::add, () -> items.add(each)));
+        if (withValues) {
+            for (KeyedRecord each : items) {
+                Representations.unreadable(exchange, each.key(), each.record().value())
+                        .ifPresent(rejection -> {
+                            throw rejection;
+                        });
+            }
+        }
         exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE).json(200, json -> {
             ResponseJson.objects(json, "items", items, each -> write(json, each, withValues));
             if (!delimiters.equals(Delimiters.NONE)) {

@@ -157,6 +157,20 @@ public final class Representations {
                                                         + ", not a string. Read it with GET /collections/{key} or with Redis commands.")));
     }
 
+    /**
+     * Returns the error for a client that would take the summary of a large string for its value. Those are the Java clients
+     * before release 0.4.0, which are known only by the JDK's default user agent.
+     */
+    public static Optional<ProblemException> unreadable(Exchange exchange, Bytes key, Value value) {
+        return CollectionSummary.of(value)
+                .filter(summary -> isLargeString(summary)
+                        && String.valueOf(exchange.header(HttpHeaders.USER_AGENT))
+                                .startsWith("Java-http-client/"))
+                .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a string of " + summary.length()
+                        + " bytes, which is too large for this client. Upgrade the Java client to release 0.4.0."
+                        + " Other programs receive a summary if they set their own User-Agent."));
+    }
+
     static boolean isLargeString(CollectionSummary summary) {
         return summary.type().equals(CollectionType.STRING.label());
     }

@@ -1,6 +1,7 @@
 package io.quorate.server.http.watch;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.KeyChange;
 import io.quorate.api.Problem;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
@@ -12,6 +13,7 @@ import io.quorate.core.watch.ClusterWatch;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.ResponseStream;
+import io.quorate.server.http.kv.Representations;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
@@ -118,13 +120,22 @@ final class WatchStream {
         long bufferedBefore = watch.bufferedBytes();
         int changes = 0;
         Optional<ClusterWatch.Delivery> next = watch.next();
-        while (next.isPresent()) {
+        while (next.isPresent() && unreadable(next.get()).isEmpty()) {
             chunk.writeBytes(
                     options.format().change(next.get(), options.withValues()).toArray());
             changes++;
             next = chunk.size() < CHUNK_BYTES ? watch.next() : Optional.empty();
         }
         scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
+        if (next.isPresent()) {
+            chunk.writeBytes(options.format()
+                    .problem(unreadable(next.get()).orElseThrow())
+                    .toArray());
+            to.write(Bytes.wrap(chunk.toByteArray()));
+            to.end();
+            end();
+            return 0;
+        }
         if (changes == 0) {
             watch.failure().ifPresent(failure -> endWith(to, failure));
             return 0;
@@ -134,6 +145,12 @@ final class WatchStream {
         to.write(Bytes.wrap(chunk.toByteArray()));
         advance();
         return chunk.size();
+    }
+
+    private Optional<ProblemException> unreadable(ClusterWatch.Delivery delivery) {
+        return options.withValues() && delivery.change() instanceof KeyChange.Put put
+                ? Representations.unreadable(exchange, put.key(), put.record().value())
+                : Optional.empty();
     }
 
     private void endWith(WatchOutcome.NotServed failure) {
