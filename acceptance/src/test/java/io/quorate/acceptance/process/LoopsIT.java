@@ -59,6 +59,9 @@ class LoopsIT {
                     authority,
                     "--name",
                     "127.0.0.1");
+            if (id.equals("w3")) {
+                awaitPlacement();
+            }
             start(id, 2);
         }
         awaitHealthy();
@@ -137,6 +140,15 @@ class LoopsIT {
         for (int key = 0; key < KEYS; key++) {
             assertThat(client.call("GET", "key" + key)).isEqualTo("value" + key);
         }
+    }
+
+    /** The last worker joins afterwards, and gets its replicas by repair. */
+    private void awaitPlacement() {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() ->
+                        assertThat(get("c1", "/partitions").body()).contains("\"underReplicated\":8,\"leaderless\":0"));
     }
 
     private void awaitHealthy() {

@@ -155,7 +155,9 @@ public final class Replacement {
     }
 
     private Predicate<RegisteredWorker> vacantFor(PartitionState partition) {
-        return worker -> !workers.siblingMayHold(worker.id(), partition);
+        // Until a loop has reported, it excludes the others of its process, and would get all replicas itself.
+        return worker -> !workers.siblingMayHold(worker.id(), partition)
+                && (workers.siblings(worker.id()).isEmpty() || workers.is(worker.id(), loop -> loop.fullReport));
     }
 
     private void proceed(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
